@@ -1,27 +1,27 @@
 name: spof
-description: Finds the single points of failure of a .NET system, and tells a pull request what it makes worse.
+description: Finds the single points of failure of a .NET system and reports what a pull request makes worse.
 branding: { icon: zap-off, color: red }
 inputs:
-  path: { description: "Folder, solution or project.", default: "." }
-  config: { description: "Configuration file; spof.yml by default.", default: "" }
-  fail-on: { description: "error, warning, note or none; as spof.yml says by default.", default: "" }
-  baseline: { description: "A file or a git ref; auto is the base of a pull request, and else what spof.yml says; none is none at all.", default: auto }
-  output-directory: { description: "Where the reports are written.", default: "${{ runner.temp }}/spof" }
-  artifact-name: { description: "Name of the artifact with the reports; empty for none.", default: spof-report }
-  upload-sarif: { description: "Whether code scanning gets the findings.", default: "true" }
-  comment: { description: "Whether a pull request gets a comment.", default: "true" }
-  comment-when: { description: "changed, worse or always.", default: changed }
-  version: { description: "Of the tool.", default: 0.1.0 }
-  command: { description: "Runs a tool that is installed already, such as 'dotnet spof', in place of that version.", default: "" }
-  args: { description: "More options of 'spof scan', with blanks between them.", default: "" }
-  token: { description: "Writes the comment.", default: "${{ github.token }}" }
+  path: { description: "The folder, solution or project to scan.", default: "." }
+  config: { description: "The configuration file. Default: spof.yml.", default: "" }
+  fail-on: { description: "The lowest severity that fails the job: error, warning, note or none. Default: the setting in spof.yml.", default: "" }
+  baseline: { description: "A baseline file or a Git ref. 'auto' uses the base of a pull request, or else the setting in spof.yml. 'none' uses no baseline.", default: auto }
+  output-directory: { description: "The folder for the reports.", default: "${{ runner.temp }}/spof" }
+  artifact-name: { description: "The name of the artifact with the reports. Leave it empty to skip the upload.", default: spof-report }
+  upload-sarif: { description: "Whether to upload the findings to code scanning.", default: "true" }
+  comment: { description: "Whether to comment on a pull request.", default: "true" }
+  comment-when: { description: "When to comment: changed, worse or always.", default: changed }
+  version: { description: "The version of spof to install.", default: 0.1.0 }
+  command: { description: "A command that runs an installed spof, such as 'dotnet spof'. It overrides 'version'.", default: "" }
+  args: { description: "Additional options for 'spof scan', separated by spaces.", default: "" }
+  token: { description: "The token that is used to write the comment.", default: "${{ github.token }}" }
 outputs:
-  sarif: { description: "Path of the SARIF file.", value: "${{ steps.scan.outputs.sarif }}" }
-  html: { description: "Path of the page.", value: "${{ steps.scan.outputs.html }}" }
-  json: { description: "Path of the result.", value: "${{ steps.scan.outputs.json }}" }
-  spof-count: { description: "Errors and warnings that nobody has accepted.", value: "${{ steps.scan.outputs.spof-count }}" }
-  new-count: { description: "Those of them that the baseline does not have.", value: "${{ steps.scan.outputs.new-count }}" }
-  exit-code: { description: "Of the scan.", value: "${{ steps.scan.outputs.exit-code }}" }
+  sarif: { description: "The path of the SARIF file.", value: "${{ steps.scan.outputs.sarif }}" }
+  html: { description: "The path of the HTML report.", value: "${{ steps.scan.outputs.html }}" }
+  json: { description: "The path of the JSON result.", value: "${{ steps.scan.outputs.json }}" }
+  spof-count: { description: "The number of errors and warnings that are not accepted.", value: "${{ steps.scan.outputs.spof-count }}" }
+  new-count: { description: "The number of those errors and warnings that are not in the baseline.", value: "${{ steps.scan.outputs.new-count }}" }
+  exit-code: { description: "The exit code of the scan.", value: "${{ steps.scan.outputs.exit-code }}" }
 runs:
   using: composite
   steps:
@@ -42,7 +42,7 @@ runs:
         TOOL_VERSION: ${{ inputs.version }}
         TOOL_COMMAND: ${{ inputs.command }}
         MORE_OPTIONS: ${{ inputs.args }}
-    # Not every repository may use code scanning.
+    # Code scanning is not available in every repository.
     - uses: github/codeql-action/upload-sarif@v4
       if: inputs.upload-sarif == 'true' && steps.scan.outputs.sarif != ''
       continue-on-error: true

@@ -13,7 +13,8 @@ internal static class Notices
         Corporation. All rights reserved; NuGet.Frameworks, NuGet.Versioning: Apache-2.0. © Microsoft Corporation. All rights reserved;
         Microsoft.Extensions.AI.Abstractions, Microsoft.Extensions.DependencyInjection.Abstractions, Microsoft.Extensions.Logging.Abstractions: MIT.
         © Microsoft Corporation. All rights reserved; ModelContextProtocol.Core: Apache-2.0. © Model Context Protocol a Series of LF Projects, LLC;
-        StructuredLogger: MIT. Kirill Osenkov, Microsoft; YamlDotNet: MIT. Copyright (c) Antoine Aubry and contributors.
+        StructuredLogger: MIT. Kirill Osenkov, Microsoft; YamlDotNet: MIT. Copyright (c) Antoine Aubry and contributors;
+        Markdig: BSD-2-Clause. Copyright (c) Alexandre Mutel.
         """;
 
     /// <summary>Licences that were read because the packages state no name of one.</summary>
@@ -38,6 +39,8 @@ internal static class Notices
         );
         var texts = licensed
             .Select(l => l.Licence)
+            // Markdig is named in the head, and its license requires the text.
+            .Append("BSD-2-Clause")
             .Distinct()
             .Order(StringComparer.Ordinal)
             .Select(l => $"{new string('-', 80)}\n{l}\n\n{File.ReadAllText(TextOf(l, licences))}");

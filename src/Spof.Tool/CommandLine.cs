@@ -24,7 +24,7 @@ internal static class CommandLine
         var root = Create(output, error);
         if (args.Length == 0)
         {
-            WriteWelcome(output, root);
+            CommandHelp.WriteOverview(output, root);
             return (int)ExitCode.Passed;
         }
 
@@ -40,7 +40,7 @@ internal static class CommandLine
                 await SayAsync(error, problem);
             }
 
-            await error.WriteLineAsync($"spof: see '{Misspelled.FullName(parsed.CommandResult.Command)} --help'");
+            await error.WriteLineAsync($"spof: Run '{Misspelled.FullName(parsed.CommandResult.Command)} --help' for usage.");
             return (int)ExitCode.Failure;
         }
 
@@ -56,7 +56,7 @@ internal static class CommandLine
         }
         catch (OperationCanceledException problem)
         {
-            await SayAsync(error, problem is TimeLimitReached ? problem.Message : "cancelled");
+            await SayAsync(error, problem is TimeLimitReached ? problem.Message : "The command was canceled.");
             return (int)ExitCode.Cancelled;
         }
         catch (NothingToAnalyse problem)
@@ -74,7 +74,7 @@ internal static class CommandLine
             // Whatever else is thrown is a fault of the tool: the user gets one line and an exit code that is none of a finding.
             await SayAsync(
                 error,
-                $"internal error: {problem.GetType().Name}: {problem.Message.Trim()}; please report it. Run with -v diagnostic for the stack trace"
+                $"internal error ({problem.GetType().Name}: {problem.Message.Trim()}). Please report it with the stack trace from -v diagnostic."
             );
             if (ScanOptions.IsDiagnostic(parsed))
             {
@@ -100,9 +100,7 @@ internal static class CommandLine
 
     internal static RootCommand Create(TextWriter output, TextWriter error)
     {
-        var root = new RootCommand(
-            "If this disappears, does the system stop? Finds the single points of failure of .NET systems."
-        )
+        var root = new RootCommand("Finds the single points of failure (SPOFs) of .NET systems.")
         {
             ScanCommand.Create(output, error),
             FailCommand.Create(output, error),
@@ -128,34 +126,5 @@ internal static class CommandLine
         };
         CommandHelp.AddTo(root);
         return root;
-    }
-
-    private static void WriteWelcome(TextWriter output, RootCommand root)
-    {
-        output.WriteLine($"spof {Version}: if this disappears, does the system stop?");
-        foreach (var command in root.Subcommands)
-        {
-            var heading = command.Name switch
-            {
-                "scan" => "Look",
-                "diff" => "Decide",
-                "init" => "Set up",
-                "fragment" => "Scale and machines",
-                _ => null,
-            };
-            output.WriteLine(
-                $"{(heading is null ? "" : output.NewLine + heading + output.NewLine)}  {command.Name, -13}{command.Description}"
-            );
-        }
-
-        output.WriteLine(
-            """
-
-            Examples
-              spof scan                  the solution and manifests below this folder
-              spof scan -o report.html   a page to click through and pass around
-              spof fail orders-db        what stops without it, and what does not
-            """
-        );
     }
 }

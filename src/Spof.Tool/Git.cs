@@ -31,7 +31,7 @@ internal static class Git
         }
         catch (Win32Exception)
         {
-            throw new UserError("git is not installed; compare with the result of an earlier scan instead");
+            throw new UserError("Git is not installed. Install it, or compare with the spof.json of an earlier scan.");
         }
     }
 

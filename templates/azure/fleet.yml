@@ -1,12 +1,12 @@
-# Many repositories on Azure Pipelines, from one that holds repos.txt, perhaps org.yml, and the tool manifest that 'spof init' writes.
-# Git must be able to clone what is listed: give it a credential helper.
-# The schema of Azure, as check-jsonschema 0.35 has it, takes numbers and true only in quotes.
+# Scans many repositories on Azure Pipelines. Run it in a repository with repos.txt, an optional org.yml and the tool manifest from 'spof init'.
+# Configure a Git credential helper that can clone the listed repositories.
+# Numbers and booleans are quoted, because the Azure Pipelines schema of check-jsonschema 0.35 requires it.
 trigger: none
 pr: none
 schedules:
   - cron: "17 3 * * 1"
     branches: { include: [main] }
-    # Else it runs only after a change to this repository.
+    # Without this, the pipeline runs only if this repository has changed.
     always: "true"
 pool: { vmImage: ubuntu-latest }
 jobs:
@@ -23,7 +23,7 @@ jobs:
         artifact: shard-$(System.JobPositionInPhase)
   - job: merge
     dependsOn: scan
-    # The repositories of a shard that failed are gaps in the report.
+    # If a shard fails, the report lists its repositories as not read.
     condition: succeededOrFailed()
     steps:
       - task: UseDotNet@2

@@ -1,4 +1,4 @@
-# Steps for Azure Pipelines. They need the tool manifest that 'spof init' writes.
+# Steps for Azure Pipelines. They require the tool manifest from 'spof init'.
 parameters:
   - name: path
     default: "."
@@ -14,10 +14,10 @@ steps:
     bash: |
       set -eu
       read -ra options <<<"--nologo $MORE_OPTIONS"
-      # A pull request is checked out merged into its target.
+      # A pull request build checks out the merge commit. Its first parent is the base.
       if [ "$BUILD_REASON" = PullRequest ]; then
         base=$(git cat-file -p HEAD | awk '$1 == "parent" && !found++ { print $2 }')
-        git cat-file -e "$base^{commit}" 2>/dev/null || echo "##vso[task.logissue type=warning]The base of this pull request is not here: check out with fetchDepth 2."
+        git cat-file -e "$base^{commit}" 2>/dev/null || echo "##vso[task.logissue type=warning]The base commit of this pull request is missing. Check out with fetchDepth 2."
         options+=("--baseline=$base")
       fi
       reports=$AGENT_TEMPDIRECTORY/spof

@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# Keeps the one comment of a pull request up to date. None is made while there is nothing to say.
+# Creates or updates the single spof comment of a pull request. It creates no comment if there is nothing to report.
 set -euo pipefail
 
 mark=$(head -n 1 "$REPORTS/summary.md")
 issues=$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/issues
 api() { curl --silent --show-error --fail --max-time 60 --header "Authorization: Bearer $TOKEN" --header 'Accept: application/vnd.github+json' "$@"; }
-# A fork gets no token that may write.
-give_up() { echo "::notice::spof could not comment; the summary of this job has the same."; exit 0; }
+# A pull request from a fork gets a read-only token.
+give_up() { echo "::notice::spof could not comment on the pull request. See the job summary for the results."; exit 0; }
 
-# Anybody can begin a comment with the mark. The token of a workflow is that of a bot, and has no user.
+# Anyone can start a comment with the marker, so check the author too. A workflow token belongs to a bot and has no user.
 me=$(api "$GITHUB_API_URL/user" 2>/dev/null | jq -r .login) || me=
 earlier=
 for ((page = 1; page <= 30; page++)); do
@@ -20,7 +20,7 @@ done
 body=$(cat "$REPORTS/comment.md")
 if [ -z "$body" ]; then
   [ -n "$earlier" ] || exit 0
-  body=$mark$'\nSingle points of failure: what this comment said no longer holds, and there is nothing new.'
+  body=$mark$'\nSingle points of failure: the earlier findings of this comment no longer apply, and there are no new ones.'
 fi
 
 send() { printf %s "$body" | jq --raw-input --slurp '{ body: . }' | api --request "$1" --data-binary @- --output /dev/null "$2" || give_up; }

@@ -1,5 +1,5 @@
-# Many repositories on GitHub Actions, from one that holds repos.txt, perhaps org.yml, and the tool manifest that 'spof init' writes.
-# The token of a workflow reads no other private repository: put one that does into the secret FLEET_TOKEN.
+# Scans many repositories on GitHub Actions. Run it in a repository with repos.txt, an optional org.yml and the tool manifest from 'spof init'.
+# The workflow token cannot read other private repositories. Store a token that can in the secret FLEET_TOKEN.
 name: spof fleet
 on:
   schedule: [{ cron: "17 3 * * 1" }]
@@ -31,11 +31,11 @@ jobs:
           name: shard-${{ matrix.shard }}
           path: work
           overwrite: true
-          # The name of a repository may begin with a dot.
+          # A repository name can start with a dot.
           include-hidden-files: true
   merge:
     needs: scan
-    # The repositories of a shard that failed are gaps in the report.
+    # If a shard fails, the report lists its repositories as not read.
     if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     steps:

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The scan of action.yml. It ends well whatever is found, so that the reports are uploaded; the last step of the action ends with the code.
+# The scan step of action.yml. It always succeeds, so the reports are uploaded. The last step of the action returns the exit code.
 set -euo pipefail
 
 read -ra tool <<<"${TOOL_COMMAND:-dotnet tool exec --yes SpofAnalyzers.Tool@$TOOL_VERSION --}"
@@ -8,7 +8,7 @@ read -ra options <<<"--sarif-titles finding ${MORE_OPTIONS:-}"
 base=$BASELINE
 if [ "$base" = auto ]; then
   base=${BASE_SHA:-}
-  # A pull request is checked out merged into its target, which may have moved on since the event was written.
+  # A pull request run checks out the merge commit. Its first parent can be newer than the base in the event.
   if [ -n "$base" ] && [[ ${GITHUB_REF:-} == refs/pull/*/merge ]] && [ "$(git rev-parse HEAD)" = "${GITHUB_SHA:-}" ]; then
     base=$(git cat-file -p HEAD | awk '$1 == "parent" && !found++ { print $2 }')
   fi
@@ -28,7 +28,7 @@ code=0
 "${tool[@]}" scan "$SCANNED" "${options[@]}" -o github=- -o "$REPORTS/spof.sarif" -o "$REPORTS/spof.html" -o "$REPORTS/spof.json" \
   -o "$REPORTS/summary.md" -o "comment=$REPORTS/comment.md" || code=$?
 
-# Where nothing is written there was no scan, whatever the code: one that could not be installed ends in 1, as findings do.
+# Without a result file, the scan did not run. The exit code cannot show that, because a failed installation also exits with 1.
 if [ ! -f "$REPORTS/spof.json" ]; then
   echo "exit-code=2" >>"$GITHUB_OUTPUT"
   exit 0

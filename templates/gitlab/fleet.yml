@@ -1,5 +1,5 @@
-# Many repositories on GitLab CI, from one that holds repos.txt, perhaps org.yml, and the tool manifest that 'spof init' writes.
-# Name an image with the .NET 10 SDK in the variable DOTNET_SDK_IMAGE. Git must be able to clone what is listed: give it a credential helper.
+# Scans many repositories on GitLab CI. Run it in a repository with repos.txt, an optional org.yml and the tool manifest from 'spof init'.
+# Set DOTNET_SDK_IMAGE to an image with the .NET 10 SDK. Configure a Git credential helper that can clone the listed repositories.
 .spof-fleet:
   image: $DOTNET_SDK_IMAGE
   before_script:
@@ -18,7 +18,7 @@ spof-scan:
     paths: [work]
     expire_in: 1 week
 
-# A later stage gets the artifacts of all shards. The repositories of one that failed are gaps in the report.
+# A later stage gets the artifacts of all shards. If a shard fails, the report lists its repositories as not read.
 spof-merge:
   extends: .spof-fleet
   stage: test

@@ -1,4 +1,4 @@
-# A job for GitLab CI. It needs the tool manifest that 'spof init' writes, and the .NET 10 SDK: name an image with it in the variable DOTNET_SDK_IMAGE.
+# A job for GitLab CI. It requires the tool manifest from 'spof init'. Set DOTNET_SDK_IMAGE to an image with the .NET 10 SDK.
 spof:
   image: $DOTNET_SDK_IMAGE
   variables:

@@ -1,22 +1,22 @@
-# Many repositories on Kubernetes 1.29 or later: an indexed job scans them, a second job writes org.json and org.html.
-# The claim spof-fleet (ReadWriteMany) holds repos.txt, perhaps org.yml, and the tool manifest that 'spof init' writes. Git must be able to clone what is listed.
-# DOTNET_SDK_IMAGE names the official image of the .NET 10 SDK. No job can wait for another, so the merge is held back until it is let go:
+# Scans many repositories on Kubernetes 1.29 or later. An indexed job scans them, and a second job writes org.json and org.html.
+# The claim spof-fleet (ReadWriteMany) must contain repos.txt, an optional org.yml and the tool manifest from 'spof init'. Git must be able to clone the listed repositories.
+# Set DOTNET_SDK_IMAGE to the official .NET 10 SDK image. A job cannot wait for another job, so the merge job starts suspended:
 #
 #   envsubst '$DOTNET_SDK_IMAGE' < indexed-job.yml | kubectl replace --force --filename -
 #   kubectl wait --for=condition=complete --timeout=6h job/spof-scan && kubectl patch job/spof-merge --patch '{"spec":{"suspend":false}}'
 #
-# Do the same again to resume: only what has changed, failed or was lost is scanned.
+# Repeat these commands to resume. Only changed, failed and unfinished repositories are scanned again.
 apiVersion: batch/v1
 kind: Job
 metadata: { name: spof-scan }
 spec:
   completionMode: Indexed
-  # A pod is told its index, but not how many there are: --shards below must say the same.
+  # A pod gets its index, but not the total. Keep --shards below equal to this number.
   completions: 4
   parallelism: 4
   backoffLimitPerIndex: 2
   podFailurePolicy:
-    # A node that is drained or lost uses up no attempt.
+    # A drained or failed node does not count against the backoff limit.
     rules: [{ action: Ignore, onPodConditions: [{ type: DisruptionTarget, status: "True" }] }]
   template:
     spec:

@@ -21,12 +21,16 @@ internal static class DeploymentCures
     };
 
     /// <param name="format">Name of the format, as a gap gives it.</param>
-    public static string CureForFormat(string format) =>
-        Renderers.GetValueOrDefault(format) is { } command
-            ? (
-                format == "Helm"
-                    ? "give a chart the values that it lacks with --values or --set, or under 'inputs.manifests.helm' in spof.yml; else "
-                    : ""
-            ) + $"write what '{command}' gives into the scanned folder, and list the source under 'exclude' in spof.yml"
-            : "state what it runs under 'nodes' and 'links' in spof.yml, and list the source under 'exclude'";
+    public static string CureForFormat(string format)
+    {
+        if (Renderers.GetValueOrDefault(format) is not { } command)
+        {
+            return "Describe its components under 'nodes' and 'links' in spof.yml, and add the source files to 'exclude'.";
+        }
+
+        var steps = $"the output of '{command}' in the scanned folder, and add the source files to 'exclude' in spof.yml.";
+        return format == "Helm"
+            ? $"Pass the missing chart values with --values or --set, or under 'inputs.manifests.helm' in spof.yml. Alternatively, save {steps}"
+            : $"Save {steps}";
+    }
 }

@@ -13,9 +13,9 @@ public static partial class DoctorJson
     );
 
     public static string Text(ImmutableArray<SystemCheck> checks) =>
-        JsonSerializer.Serialize(new Document("1.0", checks), Options.TypeInfo<Document>());
+        JsonSerializer.Serialize(new Document("1.0", checks, SuggestedSetting.BuildYaml(checks)), Options.TypeInfo<Document>());
 
-    private sealed record Document(string SchemaVersion, ImmutableArray<SystemCheck> Checks);
+    private sealed record Document(string SchemaVersion, ImmutableArray<SystemCheck> Checks, string? Yaml);
 
     [JsonSerializable(typeof(Document))]
     private sealed partial class Types : JsonSerializerContext;

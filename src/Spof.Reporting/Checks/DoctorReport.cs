@@ -8,13 +8,14 @@ public static class DoctorReport
     /// <param name="output">Where to.</param>
     /// <param name="checks">What was looked at.</param>
     /// <param name="isWhole">True to write all details.</param>
-    public static void Write(TextWriter output, ImmutableArray<SystemCheck> checks, bool isWhole)
+    /// <param name="screen">The color support of the terminal.</param>
+    public static void Write(TextWriter output, ImmutableArray<SystemCheck> checks, bool isWhole, Screen screen)
     {
         var width = checks.Max(c => c.Name.Length);
         foreach (var check in checks)
         {
             output.WriteLine(
-                $"{Word(check.State), -5}  {SafeText.MakeSafe(check.Name).PadRight(width)}  {SafeText.MakeSafe(check.Text, 500)}"
+                $"{FormatState(check.State, screen)}  {SafeText.MakeSafe(check.Name).PadRight(width)}  {SafeText.MakeSafe(check.Text, 500)}"
             );
             var shown = isWhole ? check.Details.Length : MostDetails;
             foreach (var detail in check.Details.Take(shown))
@@ -24,7 +25,7 @@ public static class DoctorReport
 
             if (check.Details.Length > shown)
             {
-                output.WriteWrapped("  ", $"and {check.Details.Length - shown} more: -v detailed");
+                output.WriteWrapped("  ", $"and {check.Details.Length - shown} more (use -v detailed)");
             }
 
             if (check.Repair is { } repair)
@@ -32,13 +33,23 @@ public static class DoctorReport
                 output.WriteWrapped("fix  ", repair);
             }
         }
+
+        if (SuggestedSetting.BuildYaml(checks) is { } yaml)
+        {
+            output.WriteLine();
+            output.WriteLine(
+                screen.Bold("Add this to spof.yml. Replace each <placeholder>, and delete the entries that you cannot fill in.")
+            );
+            output.WriteLine();
+            output.Write(yaml.ReplaceLineEndings(output.NewLine));
+        }
     }
 
-    private static string Word(CheckState state) =>
+    private static string FormatState(CheckState state, Screen screen) =>
         state switch
         {
-            CheckState.Ok => "OK",
-            CheckState.Warning => "WARN",
-            _ => "ERROR",
+            CheckState.Ok => screen.Green("OK") + "   ",
+            CheckState.Warning => screen.Yellow("WARN") + " ",
+            _ => screen.Red("ERROR"),
         };
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Spof.Reporting;
 
 /// <summary>How much of something was understood.</summary>
@@ -24,4 +26,8 @@ public sealed record SystemCheck(string Name, CheckState State, string Text)
 
     /// <summary>A command, or what to write into which file; null where nothing needs mending or nothing of that kind helps.</summary>
     public string? Repair { get; init; }
+
+    /// <summary>The entries of <c>spof.yml</c> that supply what is missing.</summary>
+    [JsonIgnore]
+    public ImmutableArray<SuggestedSetting> Settings { get; init; } = [];
 }

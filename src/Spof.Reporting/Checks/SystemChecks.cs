@@ -41,7 +41,7 @@ public sealed class SystemChecks
     {
         if (_system.Projects.IsEmpty)
         {
-            return new("C#", CheckState.Warning, "no project was found: only manifests say what needs what");
+            return new("C#", CheckState.Warning, "No project was found. Dependencies come only from manifests.");
         }
 
         var isAsWished = _load.ReadFromSourceBecause.IsEmpty;
@@ -64,7 +64,7 @@ public sealed class SystemChecks
             yield return new(
                 "project files",
                 CheckState.Warning,
-                $"{Words.Count(statements.Length, "statement", "statements")} that only MSBuild can evaluate"
+                $"{Words.Count(statements.Length, "statement", "statements")} can only be evaluated by MSBuild"
             )
             {
                 Details = statements,
@@ -81,7 +81,7 @@ public sealed class SystemChecks
             yield return new(
                 "packages",
                 CheckState.Warning,
-                $"{missing.Length} not found: calls into them are told by their names at most"
+                $"{missing.Length} not found. Calls into them can only be matched by name."
             )
             {
                 Details = missing,
@@ -94,7 +94,7 @@ public sealed class SystemChecks
             yield return new(
                 "packages",
                 CheckState.Ok,
-                stubbed == 0 ? "all at hand" : $"{stubbed} not restored, read by assemblies that spof brings"
+                stubbed == 0 ? "all resolved" : $"{stubbed} not restored. Bundled reference assemblies were used instead."
             );
         }
 
@@ -115,7 +115,7 @@ public sealed class SystemChecks
             yield return new(
                 "calls",
                 unknown > 0 ? CheckState.Warning : CheckState.Ok,
-                $"{_load.Calls} that may reach another service: {_load.CallsBound} bound, {_load.CallsMatchedByName} told by name, {unknown} not understood"
+                $"{_load.Calls} possibly remote: {_load.CallsBound} resolved, {_load.CallsMatchedByName} matched by name, {unknown} unresolved"
             );
         }
     }
@@ -126,7 +126,7 @@ public sealed class SystemChecks
             : new(
                 "manifests",
                 CheckState.Error,
-                $"{(_system.Gaps.Any(g => g.Deploys is not null) ? "none of those found is read" : "none was found")}: nothing shows what runs, and how often"
+                $"{(_system.Gaps.Any(g => g.Deploys is not null) ? "None could be read" : "None was found")}. Deployed services and replica counts are unknown."
             );
 
     /// <summary>What deploys the system, or a part of it, and is not read: each format with its own cure.</summary>
@@ -136,7 +136,7 @@ public sealed class SystemChecks
         select new SystemCheck(
             "infrastructure",
             CheckState.Warning,
-            $"{format.Key} deploys the system or a part of it, and {Words.Count(format.Sum(g => g.Files), "file is", "files are")} not read"
+            $"{format.Key} deploys all or part of the system. {Words.Count(format.Sum(g => g.Files), "file was", "files were")} not read."
         )
         {
             Details = [.. format.Select(Text)],
@@ -149,11 +149,11 @@ public sealed class SystemChecks
         var broken = _system.Gaps.Where(g => g.IsError).Select(Text).ToImmutableArray();
         if (!broken.IsEmpty)
         {
-            yield return new("broken inputs", CheckState.Warning, $"{broken.Length}, not or not wholly read")
+            yield return new("broken inputs", CheckState.Warning, $"{broken.Length} could not be fully read")
             {
                 Details = broken,
                 Repair =
-                    $"mend them, or leave them out {(_system.Gaps.Any(g => g.Subject == GapSubject.Repository) ? "of the list of repositories, or " : "")}under 'exclude' in spof.yml",
+                    $"Fix them, {(_system.Gaps.Any(g => g.Subject == GapSubject.Repository) ? "remove them from the repository list, " : "")}or add them to 'exclude' in spof.yml.",
             };
         }
 
@@ -163,10 +163,7 @@ public sealed class SystemChecks
         );
         if (!skipped.IsEmpty)
         {
-            yield return new("other inputs", CheckState.Warning, $"{skipped.Length}, not or not wholly understood")
-            {
-                Details = skipped,
-            };
+            yield return new("other inputs", CheckState.Warning, $"{skipped.Length} not fully analyzed") { Details = skipped };
         }
     }
 
@@ -176,28 +173,36 @@ public sealed class SystemChecks
         {
             if (target.EntryPoints.IsEmpty)
             {
-                yield return new("target", CheckState.Error, $"{target.Id}: no entry point was found, so nothing is judged")
+                yield return new("target", CheckState.Error, $"{target.Id}: no entry point was found, so nothing was analyzed")
                 {
-                    Repair = "name what must not stop under 'entryPoints' in spof.yml",
+                    Repair = "Add the services that users reach under 'entryPoints' in spof.yml.",
+                    Settings = KeepIfConfigurable([SuggestedSetting.ForEntryPoint()]),
                 };
                 continue;
             }
 
-            var names = target.Components.ToDictionary(c => c.Id, c => c.Name, StringComparer.Ordinal);
-            var text =
-                $"{target.Id}: {Words.Count(target.EntryPoints.Length, "entry point", "entry points")}, {Words.Count(target.Components.Length, "component", "components")}";
+            var services = new ServiceLookup(target);
+            var text = $"{target.Id}: {CountComponents(target)}";
             yield return target.Unreached.IsEmpty
                 ? new("target", CheckState.Ok, text)
                 : new(
                     "target",
                     CheckState.Warning,
-                    $"{text}, of which {target.Unreached.Length} are out of the verdict: what leads to them was not found"
+                    $"{text}. {target.Unreached.Length} not analyzed, because no caller was found:"
                 )
                 {
-                    Details = [.. target.Unreached.Select(id => names.GetValueOrDefault(id, id))],
-                    Repair = "say what needs them under 'links' in spof.yml",
+                    Details = [.. target.Unreached.Select(services.GetName)],
+                    Repair = "Add their callers under 'links' in spof.yml.",
+                    Settings = KeepIfConfigurable(target.Unreached.Select(SuggestedSetting.ForUnreached)),
                 };
         }
+    }
+
+    private static string CountComponents(DeploymentTarget target)
+    {
+        var services = target.Components.Count(c => c.Kind is ComponentKind.Workload or ComponentKind.Gateway);
+        var others = target.Components.Count(c => c.Kind != ComponentKind.Route) - services;
+        return $"{Words.Count(services, "service", "services")}, {Words.Count(others, "other component", "other components")}";
     }
 
     private IEnumerable<SystemCheck> Endpoints()
@@ -205,16 +210,23 @@ public sealed class SystemChecks
         var unlinked = _judged.SelectMany(t => t.Unlinked).ToLookup(u => u.IsProject);
         if (unlinked[false].Any())
         {
-            yield return new(
-                "endpoints",
-                CheckState.Warning,
-                $"{Words.Count(unlinked[false].Count(), "leads", "lead")} to nothing that is known"
-            )
+            var calls = (
+                from target in _judged
+                let services = new ServiceLookup(target)
+                from call in target.Unlinked
+                where !call.IsProject
+                select (
+                    Text: Words.Describe(call with { From = services.GetName(call.From) }),
+                    Setting: SuggestedSetting.ForUnresolved(services.GetId(call.From), call.Text)
+                )
+            ).ToArray();
+            yield return new("endpoints", CheckState.Warning, $"{calls.Length} unresolved")
             {
-                Details = [.. unlinked[false].Select(Words.Describe)],
+                Details = [.. calls.Select(call => call.Text)],
                 Repair = _system.Repositories.IsEmpty
-                    ? "say where they lead under 'links' in spof.yml"
-                    : "add the repositories that provide them, or say in org.yml which are meant",
+                    ? "Add their destinations under 'links' in spof.yml."
+                    : "Add the repositories that provide them, or name the providers in org.yml.",
+                Settings = KeepIfConfigurable(calls.Select(call => call.Setting)),
             };
         }
         else if (_system.Coverage.Endpoints > 0)
@@ -222,7 +234,7 @@ public sealed class SystemChecks
             yield return new(
                 "endpoints",
                 CheckState.Ok,
-                $"{_system.Coverage.EndpointsResolved} of {_system.Coverage.Endpoints} linked"
+                $"{_system.Coverage.EndpointsResolved} of {_system.Coverage.Endpoints} resolved"
             );
         }
 
@@ -231,7 +243,7 @@ public sealed class SystemChecks
             yield return new(
                 "deployment",
                 CheckState.Warning,
-                $"{Words.Count(unlinked[true].Count(), "project", "projects")} that no manifest runs"
+                $"{Words.Count(unlinked[true].Count(), "project", "projects")} not deployed by any manifest"
             )
             {
                 Details = [.. unlinked[true].Select(Words.Describe)],
@@ -241,19 +253,22 @@ public sealed class SystemChecks
 
     private IEnumerable<SystemCheck> Values()
     {
-        var unknown = _judged
-            .SelectMany(t => t.Unknowns.Concat(DecidingValues.Of(t.Components, t.Dependencies).OfType<Unknown>()))
-            .Select(Words.Describe)
-            .ToImmutableArray();
-        if (!unknown.IsEmpty)
+        UnknownValue[] unknown = [.. _judged.SelectMany(UnknownValue.FindAll)];
+        if (unknown.Length > 0)
         {
-            yield return new("values", CheckState.Warning, $"{unknown.Length} that decide something are unknown")
+            var keys = string.Join(", ", unknown.Select(value => value.Key).OfType<string>().Distinct());
+            yield return new("values", CheckState.Warning, $"{unknown.Length} unknown")
             {
-                Details = unknown,
-                Repair = "state them under 'nodes' in spof.yml; a need under 'links', from the whole program",
+                Details = [.. unknown.Select(value => value.Text)],
+                Repair = keys.Length > 0 ? $"Set {keys} in spof.yml." : null,
+                Settings = KeepIfConfigurable(unknown.Select(value => value.Setting).OfType<SuggestedSetting>()),
             };
         }
     }
+
+    /// <summary>A merged system has no <c>spof.yml</c> of its own, and its IDs differ from those in each repository.</summary>
+    private ImmutableArray<SuggestedSetting> KeepIfConfigurable(IEnumerable<SuggestedSetting> settings) =>
+        _system.Repositories.IsEmpty ? [.. settings] : [];
 
     /// <summary>What the user states and does not apply.</summary>
     private IEnumerable<SystemCheck> Statements()
@@ -263,7 +278,7 @@ public sealed class SystemChecks
             yield return new(
                 "settings",
                 CheckState.Warning,
-                $"{Words.Count(_system.Remarks.Length, "statement does", "statements do")} not apply"
+                $"{Words.Count(_system.Remarks.Length, "entry does", "entries do")} not apply"
             )
             {
                 Details = [.. _system.Remarks.Select(r => $"{r.At}: {r.Text}")],

@@ -17,13 +17,17 @@ internal sealed record QuestionInput(
     string? Default = null
 )
 {
-    public bool IsRequired => Option is null;
+    public bool IsRequired => Option is null && Default is null;
 }
 
 /// <summary>A tool of the protocol: a command of the command line, so that an assistant reads what a person does.</summary>
 internal sealed record Question(string Name, string Description, string[] Command, params QuestionInput[] Inputs)
 {
-    public static QuestionInput Cursor { get; } = new("cursor", "", "Where a long answer goes on, as its end says.", "integer");
+    public static QuestionInput Cursor { get; } =
+        new("cursor", "", "The position at which to continue a long text. The previous page ends with it.", "integer");
+
+    /// <summary>Selects the structured content from the command's JSON. The default keeps all of it.</summary>
+    public Func<JsonObject, JsonObject> SelectContent { get; init; } = document => document;
 
     public JsonElement InputSchema =>
         JsonElement.Parse(
@@ -59,62 +63,72 @@ internal sealed class AssistantQuestions(string path)
     /// <summary>Characters of one answer.</summary>
     private const int PageSize = 20_000;
 
+    private const string FormatOption = "--format";
+
     public static Question[] All { get; } =
     [
         new(
             "spof_summary",
-            "Which entry point stops without what, how much is known, and the best change. Start here.",
+            "Summarizes the single points of failure (SPOFs), the services that they take down, the coverage and the first fix. Start here.",
             ["scan"]
-        ),
+        )
+        {
+            SelectContent = ScanContent.SelectSummary,
+        },
         new(
             "spof_findings",
-            "All errors and warnings, each with its chain of file and line, its fix and its fingerprint.",
+            "Lists all errors and warnings, each with its evidence (file and line), fix and fingerprint.",
             ["scan", "--verbosity", "normal"]
-        ),
+        )
+        {
+            SelectContent = ScanContent.SelectFindings,
+        },
         new(
             "spof_what_if",
-            "What stops if these disappear together, what goes on, and what is not known.",
+            "Shows the blast radius if the given components fail together: which services and routes are down, degraded, unknown or up.",
             ["fail"],
             new(
                 "nodes",
                 null,
-                "Names of services, stores, third parties, hosts or zones; 'web=1' for one instance of web.",
+                "Names of services, data stores, third parties, hosts or zones. 'web=1' means one instance of web.",
                 "array"
             ),
-            new("fixes", "--with-fix", "Ids of changes from spof_fixes that are made first.", "array")
+            new("fixes", "--with-fix", "IDs of changes from spof_fixes to apply first.", "array")
         ),
         new(
             "spof_changes",
-            "What did my change do? New, worse and gone findings of the files beside a commit. Ask after editing code or manifests.",
-            ["scan"],
-            new QuestionInput("since", "--since", "A git ref; HEAD by default.", Default: "HEAD")
+            "Lists the findings that are new, worse or resolved compared with a commit. Call it after you edit code or manifests.",
+            ["diff", "--merge-base"],
+            new QuestionInput("since", null, "A Git ref. Default: HEAD.", Default: "HEAD")
         ),
         new(
             "spof_explain",
-            "How to fix a finding: why it stops the system, the lines to change, the fix and what it wins. Also explains a rule.",
+            "Explains a finding: its impact, the evidence, the lines to change and the fix. Also returns the documentation of a rule.",
             ["explain"],
             new QuestionInput(
                 "id",
                 null,
-                "A fingerprint, the name of a part or of an entry point, or a rule id such as SPOF7001."
+                "A fingerprint, the name of a component or an entry point, or a rule ID such as SPOF7001."
             )
         ),
         new(
             "spof_fixes",
-            "All changes that were tried out on the model, the best first, with what each cures, costs and leaves.",
+            "Lists the recommended changes, the most effective first, with the SPOFs that each one fixes, its cost and the remaining risk.",
             ["advise"]
         ),
         new(
             "spof_graph",
-            "Who needs whom.",
+            "Returns the dependency graph of the components, with hard and soft dependencies.",
             ["graph"],
-            new("focus", "--focus", "Only this part and its neighbours."),
-            new("depth", "--depth", "How many links from the focus are followed.", "integer"),
-            new("format", "--format", "mermaid (default), dot, graphml, structurizr or backstage.")
+            new("focus", "--focus", "Show only this component and its neighbors."),
+            new("depth", "--depth", "The number of dependencies to follow from the focus.", "integer"),
+            new("format", FormatOption, "The format of the text: mermaid (default), dot, graphml, structurizr or backstage.")
         ),
     ];
 
-    public async Task<(string Text, bool IsError)> AskAsync(
+    /// <summary>Runs the command of a tool.</summary>
+    /// <returns>One page of its text. The first page of a successful command also has the structured content.</returns>
+    public async Task<(string Text, JsonElement? Content, bool IsError)> AskAsync(
         Question question,
         IDictionary<string, JsonElement>? given,
         CancellationToken cancellationToken
@@ -129,20 +143,21 @@ internal sealed class AssistantQuestions(string path)
         // The command line would take these for an option, or for a file of more arguments.
         if (question.Inputs.SelectMany(ValuesOf).Any(value => value is [] or ['-' or '@', ..]))
         {
-            return ("No value may be empty, or begin with '-' or '@'.", true);
+            return ("A value must not be empty or start with '-' or '@'.", null, true);
         }
 
+        string[] BuildArguments(IEnumerable<QuestionInput> inputs) =>
+            [
+                .. question.Command,
+                "--nologo",
+                "--color=never",
+                "--path",
+                path,
+                .. inputs.SelectMany(ValuesOf, (input, value) => input.Option is null ? value : $"{input.Option}={value}"),
+            ];
+
         using var answer = new StringWriter { NewLine = "\n" };
-        string[] place = question.Command[0] == "scan" ? [path] : ["--path", path];
-        var values = question.Inputs.SelectMany(ValuesOf, (input, value) =>
-            input.Option is null ? value : $"{input.Option}={value}"
-        );
-        var code = await CommandLine.RunAsync(
-            [.. question.Command, "--nologo", .. place, .. values],
-            answer,
-            answer,
-            cancellationToken
-        );
+        var code = await CommandLine.RunAsync(BuildArguments(question.Inputs), answer, answer, cancellationToken);
         var text = answer.ToString();
         var start = Math.Min(
             int.TryParse(
@@ -159,9 +174,23 @@ internal sealed class AssistantQuestions(string path)
             text.Length - start <= PageSize ? text.Length
             : text.LastIndexOf('\n', start + PageSize) is var line && line > start ? line + 1
             : start + PageSize;
-        return (
-            text[start..end] + (end < text.Length ? $"More follows: ask again with cursor {end}." : ""),
-            (ExitCode)code is ExitCode.Failure or ExitCode.Nothing or ExitCode.Cancelled
-        );
+        var page = text[start..end] + (end < text.Length ? $"The text continues. Call this tool again with cursor {end}." : "");
+        if (IsError(code) || start > 0)
+        {
+            return (page, null, IsError(code));
+        }
+
+        using var json = new StringWriter();
+        using var errors = new StringWriter();
+        var arguments = BuildArguments(question.Inputs.Where(input => input.Option != FormatOption));
+        if (IsError(await CommandLine.RunAsync([.. arguments, FormatOption, "json"], json, errors, cancellationToken)))
+        {
+            return (errors.ToString(), null, true);
+        }
+
+        var content = question.SelectContent(JsonNode.Parse(json.ToString())!.AsObject());
+        return (page, JsonElement.Parse(content.ToJsonString()), false);
     }
+
+    private static bool IsError(int code) => (ExitCode)code is ExitCode.Failure or ExitCode.Nothing or ExitCode.Cancelled;
 }

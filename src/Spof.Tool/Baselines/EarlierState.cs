@@ -20,12 +20,12 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
         {
             var text = File.Exists(path)
                 ? File.ReadAllBytes(path)
-                : throw new UserError($"'{path}' does not exist; 'spof baseline create' writes a baseline");
+                : throw new UserError($"'{path}' does not exist. Run 'spof baseline create' to create a baseline.");
             return BaselineJson.Read(text) ?? Baseline.FromAssessment(SpofJson.Read(new MemoryStream(text)));
         }
         catch (JsonException problem)
         {
-            throw new UserError($"'{path}' is neither a baseline nor a result of spof scan: {problem.Message}");
+            throw new UserError($"'{path}' is not a baseline or a result of 'spof scan': {problem.Message}");
         }
     }
 
@@ -47,7 +47,7 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
         }
         catch (Exception problem) when (problem is UserError or SettingsException)
         {
-            throw new UserError($"in '{reference}': {problem.Message}");
+            throw new UserError($"In '{reference}': {problem.Message}");
         }
     }
 }

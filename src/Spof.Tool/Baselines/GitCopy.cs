@@ -35,7 +35,7 @@ internal sealed class GitCopy : IDisposable
         var commit = Ask(root, "rev-parse", "--verify", "--quiet", "--end-of-options", reference + "^{commit}")?.Trim();
         if (commit is null && Ask(root, "rev-parse", "--git-dir") is null)
         {
-            throw new UserError($"'{reference}' is no file, and git does not take '{root}' for a repository");
+            throw new UserError($"'{reference}' is not a file, and '{root}' is not a Git repository.");
         }
 
         // Before the first commit there was nothing.
@@ -43,7 +43,7 @@ internal sealed class GitCopy : IDisposable
         commit = fromMergeBase && commit is not null ? Ask(root, "merge-base", commit, "HEAD")?.Trim() : commit;
         if (commit is null && !isUnborn)
         {
-            throw new UserError($"git cannot reach '{reference}'; a shallow clone needs more history (fetch-depth: 0)");
+            throw new UserError($"Git cannot find '{reference}'. In a shallow clone, fetch more history (fetch-depth: 0).");
         }
 
         var copy = new GitCopy(root, cancellationToken);
@@ -108,7 +108,7 @@ internal sealed class GitCopy : IDisposable
     {
         var entries = Ask(repository, "ls-tree", "-r", "-z", commit)
             ?? throw new UserError(
-                $"git cannot list {commit} in '{repository}'; a shallow clone needs more history (fetch-depth: 0)"
+                $"Git cannot list {commit} in '{repository}'. In a shallow clone, fetch more history (fetch-depth: 0)."
             );
         using var objects = Start(repository, "cat-file", "--batch");
         using var input = objects.StandardInput;
@@ -135,7 +135,7 @@ internal sealed class GitCopy : IDisposable
             }
 
             var content = ReadObject(objects, name)
-                ?? throw new UserError($"git lacks '{relative}' of {commit}; clone without a filter");
+                ?? throw new UserError($"The clone does not contain '{relative}' of {commit}. Clone without a filter.");
             if (mode == "120000")
             {
                 _links.Add((path, Encoding.UTF8.GetString(content)));

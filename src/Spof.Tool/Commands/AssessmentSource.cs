@@ -11,7 +11,11 @@ namespace Spof.Tool.Commands;
 /// <param name="names">An optional or repeatable argument that precedes the path; null for none.</param>
 internal sealed class AssessmentSource(FormatOptions? output = null, Argument? names = null)
 {
-    private readonly Option<string?> _from = new("--from") { Description = "Answer from a spof.json instead of a new scan." };
+    private readonly Option<string?> _from = new("--from")
+    {
+        HelpName = "file",
+        Description = "Use the spof.json of an earlier scan instead of scanning again.",
+    };
 
     public ScanOptions Scan { get; } = new(output, names);
 
@@ -40,7 +44,7 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
         }
         catch (JsonException problem)
         {
-            throw new UserError($"'{path}' is no result of spof scan: {problem.Message}");
+            throw new UserError($"'{path}' is not a result of 'spof scan': {problem.Message}");
         }
     }
 
@@ -77,7 +81,9 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
             { } option
         )
         {
-            throw new UserError($"this removes what the usual scan does not find; leave out {option}, or say it in spof.yml");
+            throw new UserError(
+                $"Pruning needs the default scan, because it removes entries that the scan does not find. Omit {option}, or set it in spof.yml."
+            );
         }
 
         var assessment = await LoadAsync(parsed, stderr, cancellationToken);
@@ -85,7 +91,9 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
             assessment.Basis == AnswerBasis.TooLittle
             || assessment.System.Inputs.IsEmpty
             || assessment.System.Gaps.Any(g => g.IsError)
-            ? throw new UserError($"nothing is removed while inputs are broken or not read: {Next(parsed).Doctor()}")
+            ? throw new UserError(
+                $"Nothing was removed, because some inputs are invalid or were not read. Run: {Next(parsed).Doctor()}"
+            )
             : assessment;
     }
 

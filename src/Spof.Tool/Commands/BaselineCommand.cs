@@ -14,7 +14,7 @@ internal static class BaselineCommand
         var (created, pruned) = (new AssessmentSource(), new AssessmentSource());
         var create = new Command(
             "create",
-            $"Write all findings of today into {EarlierState.UsualFile}, or the file that spof.yml names"
+            $"Write the current findings to {EarlierState.UsualFile}, or to the file that spof.yml names"
         );
         created.AddTo(create);
         create.SetAnswer(created.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
@@ -29,16 +29,16 @@ internal static class BaselineCommand
                 return (int)ExitCode.Passed;
             }
 
-            stdout.WriteLine($"{file}: {baseline.Findings.Length} known. Commit it.");
+            stdout.WriteLine($"{file}: {baseline.Findings.Length} recorded. Commit this file.");
             stdout.Write(
                 request.Settings.Baseline is null
-                    ? $"Scans use it with --new-only, or with 'gate: {{ baseline: {EarlierState.UsualFile} }}' in spof.yml.{stdout.NewLine}"
+                    ? $"To use it, pass --new-only or add 'gate: {{ baseline: {EarlierState.UsualFile} }}' to spof.yml.{stdout.NewLine}"
                     : ""
             );
             return (int)ExitCode.Passed;
         });
 
-        var prune = new Command("prune", "Remove what is gone from the baseline, so that it cannot come back unseen");
+        var prune = new Command("prune", "Remove resolved findings from the baseline, so they fail the gate if they return");
         pruned.AddTo(prune);
         prune.SetAnswer(pruned.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
@@ -67,7 +67,7 @@ internal static class BaselineCommand
 
             return (int)ExitCode.Passed;
         });
-        return new("baseline", "Keep today's findings in a file, so that only new ones fail") { create, prune };
+        return new("baseline", "Record the current findings, so only new ones fail the gate") { create, prune };
     }
 
     public static void Write(string file, Baseline baseline) =>

@@ -10,18 +10,21 @@ internal sealed class BaselineOptions(ScanOptions scan)
     private readonly Option<string?> _baseline = new("--baseline")
     {
         HelpName = "file|ref",
-        Description = "Only what is new or worse beside this baseline, result or commit trips the gate.",
+        Description = "Fail only on findings that are new or worse than in this baseline, result or commit.",
     };
     private readonly Option<bool> _newOnly = new("--new-only")
     {
-        Description = $"The text shows only what differs from the baseline; default for that: {EarlierState.UsualFile}.",
+        Description = $"Show only the differences from the baseline. Default baseline: {EarlierState.UsualFile}.",
     };
     private readonly Option<string?> _since = new("--since")
     {
         HelpName = "ref",
-        Description = "Both, with the last commit that this branch shares with the one named.",
+        Description = "Show and fail only on changes since this branch diverged from the Git ref.",
     };
-    private readonly Option<bool> _ignore = new("--ignore-baseline") { Description = "Use no baseline, whatever spof.yml says." };
+    private readonly Option<bool> _ignore = new("--ignore-baseline")
+    {
+        Description = "Do not use a baseline, even if spof.yml names one.",
+    };
 
     public Option[] All => [_baseline, _newOnly, _since, _ignore];
 
@@ -39,7 +42,7 @@ internal sealed class BaselineOptions(ScanOptions scan)
         return (parsed.GetValue(_baseline), parsed.GetValue(_since)) switch
         {
             _ when parsed.GetValue(_ignore) => null,
-            (not null, not null) => throw new UserError("give --baseline or --since, not both"),
+            (not null, not null) => throw new UserError("Use either --baseline or --since, not both."),
             ({ } named, _) => await earlier.FromFileOrCommitAsync(named),
             (_, { } since) => await earlier.FromCommitAsync(since, fromMergeBase: true),
             _ => request.Settings.Baseline is not null || ShowsNewOnly(parsed, request.Settings)

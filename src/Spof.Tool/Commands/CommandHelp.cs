@@ -13,82 +13,131 @@ internal static class CommandHelp
     {
         ["scan"] =
         [
-            ("spof scan", "the solution and manifests below this folder"),
-            ("spof scan src/Shop.slnx -v normal", "one solution, with the chain of evidence of each finding"),
-            ("spof scan -o spof.sarif -o spof.json", "also write files, for code scanning and for later questions"),
-            ("spof scan -o report.html", "a page to click through and pass around"),
-            ("spof scan --since origin/main", "only what this branch makes worse"),
-            ("spof scan --fail-on warning", "end in exit code 1 from a warning on"),
+            ("spof scan", "Scan the current folder"),
+            ("spof scan src/Shop.slnx -v normal", "Scan one solution and show the evidence"),
+            ("spof scan -o report.html", "Also write the HTML report"),
+            ("spof scan -o spof.sarif -o spof.json", "Also write SARIF, and a result for use with --from"),
+            ("spof scan --since origin/main", "Show only what this branch makes worse"),
+            ("spof scan --fail-on warning", "Exit with code 1 on warnings too"),
         ],
         ["fail"] =
         [
-            ("spof fail orders-db", "what stops without it, and what goes on"),
-            ("spof fail web=1 zone-a", "one instance of web, and a zone"),
-            ("spof fail orders-db --expect survive", "end in exit code 1 when an entry point stops"),
+            ("spof fail orders-db", "Show the blast radius of orders-db"),
+            ("spof fail orders-db ./shop", "The same for the system in the folder shop"),
+            ("spof fail web=1 zone-a", "Fail one instance of web and a zone together"),
+            ("spof fail orders-db --expect survive", "Exit with code 1 if a route or job is down"),
         ],
         ["advise"] =
         [
-            ("spof advise", "all changes, the best first"),
-            ("spof advise --budget 5", "which ones to make together for so much"),
+            ("spof advise", "List the most effective changes"),
+            ("spof advise --budget 5", "Recommend a set of changes that costs at most 5"),
         ],
         ["routes"] =
         [
-            ("spof routes", "what each route, consumer and job needs"),
-            ("spof routes Shop --format csv", "one program, a row a need"),
+            ("spof routes", "List the dependencies of each route, consumer and job"),
+            ("spof routes Shop --format csv", "Export one program, with one row per dependency"),
         ],
         ["explain"] =
         [
-            ("spof explain orders-db", "what was found about it"),
-            ("spof explain SPOF7001", "what a rule says, and why"),
+            ("spof explain orders-db", "Show the findings about a component, with evidence and fixes"),
+            ("spof explain SPOF7001", "Show the documentation of a rule"),
         ],
-        ["doctor"] = [("spof doctor", "what a scan lacks, and what mends it")],
+        ["doctor"] = [("spof doctor", "List what the scan could not read or resolve, with the YAML for spof.yml")],
         ["rules"] = [("spof rules --format json", "List all rules as JSON")],
         ["graph"] =
         [
-            ("spof graph --format dot", "the whole system, for Graphviz"),
-            ("spof graph --focus orders --depth 2", "one part of it, as Mermaid"),
+            ("spof graph --format dot", "Export the whole system for Graphviz"),
+            ("spof graph --focus orders --depth 2", "Export the components near orders as Mermaid"),
         ],
-        ["report"] = [("spof report spof.json -o report.html", "the page of an earlier scan")],
+        ["report"] = [("spof report spof.json -o report.html", "Write the HTML report of an earlier scan")],
         ["diff"] =
         [
-            ("spof diff HEAD", "what the files do that are not committed"),
-            ("spof diff v1.2 v1.3 --format md", "between two commits, as a comment"),
+            ("spof diff HEAD", "Show the effect of uncommitted changes"),
+            ("spof diff v1.2 v1.3 --format md", "Compare two commits, as a pull request comment"),
         ],
-        ["watch"] = [("spof watch", "beside the editor")],
-        ["baseline"] = [("spof baseline create", "from now on, 'spof scan --new-only' fails only on what is new")],
+        ["watch"] = [("spof watch", "Show the effect of each save until you press Ctrl+C")],
+        ["baseline"] = [("spof baseline create", "Record the current findings, so 'spof scan --new-only' ignores them")],
         ["risk"] =
         [
-            ("spof risk accept orders-db --owner shop --reason \"moves in May\" --until 2027-05-31", ""),
-            ("spof risk list --expiring 30", ""),
+            ("spof risk accept orders-db --owner shop --reason \"moves in May\" --until 90d", ""),
+            ("spof risk list --expiring 30d", ""),
         ],
-        ["init"] = [("spof init --ci github", "a gate that is green today, and red for what gets worse")],
-        ["config"] = [("spof config show --origin", "each setting, and who says so")],
-        ["completions"] = [("spof completions bash", "its first line says where it goes")],
-        ["fragment"] = [("spof fragment -o payments.spof.gz", "this repository, in its own pipeline")],
+        ["init"] = [("spof init --ci github", "Set up a GitHub workflow that fails only on new findings")],
+        ["config"] = [("spof config show --origin", "Show each setting and where it comes from")],
+        ["completions"] = [("spof completions bash", "Print the script. Its first line says how to install it")],
+        ["fragment"] = [("spof fragment -o payments.spof.gz", "Write the fragment of this repository")],
         ["merge"] =
         [
-            ("spof merge work -o org.json -o org.html", "all repositories of a fleet as one system"),
-            ("spof merge work --changed payments.spof.gz", "what one repository's change can reach"),
+            ("spof merge work -o org.json -o org.html", "Analyze all repositories as one system"),
+            ("spof merge work --changed payments.spof.gz", "Analyze only what one repository affects"),
         ],
         ["fleet"] = [("spof fleet scan --repos repos.txt --work work --shard auto --resume", ""), ("spof fleet status work", "")],
-        ["mcp"] = [("spof mcp src/Shop.slnx", "the command that an assistant starts")],
-        ["faulttree"] = [("spof faulttree plant.xml --order 2", "single events and pairs that cause the top event")],
+        ["mcp"] = [("spof mcp src/Shop.slnx", "Register this command as an MCP server in your assistant")],
+        ["faulttree"] = [("spof faulttree plant.xml --order 2", "List the events and pairs that cause the top event")],
     };
+
+    /// <summary>The groups of the overview. Every command must be in one of them.</summary>
+    private static readonly (string Heading, string[] Commands)[] Groups =
+    [
+        ("Everyday commands:", ["scan", "fail", "explain", "advise", "routes", "doctor"]),
+        ("Changes and CI:", ["init", "diff", "watch", "baseline", "risk"]),
+        ("Export and integration:", ["report", "graph", "faulttree", "mcp"]),
+        ("Multiple repositories:", ["fragment", "merge", "fleet"]),
+        ("Reference:", ["rules", "config", "completions"]),
+    ];
+
+    private static readonly (string Command, string Does)[] FirstExamples =
+    [
+        ("spof scan", "Scan the current folder"),
+        ("spof scan -o report.html", "Also write the HTML report"),
+        ("spof fail orders-db", "Show the blast radius of orders-db"),
+    ];
 
     private static readonly (string Code, string Meaning)[] ExitCodes =
     [
-        ("0", "finished, and nothing reaches the level that fails"),
-        ("1", "finished, and something does (--fail-on, --expect)"),
-        ("2", "wrong option, file or setting, or a fault of spof"),
-        ("3", "nothing to analyse"),
-        ("4", "no verdict: too little is known of what deploys the system"),
-        ("130", "cancelled, or out of time"),
+        ("0", "Success. No finding reaches the --fail-on severity."),
+        ("1", "The gate failed (--fail-on, --expect)."),
+        ("2", "An option, file or setting is invalid, or spof has an internal error."),
+        ("3", "There is nothing to analyze."),
+        ("4", "The result is inconclusive, for example because coverage is too low."),
+        ("130", "The command was canceled or timed out."),
     ];
 
     public static void AddTo(RootCommand root)
     {
         var option = root.Options.OfType<HelpOption>().Single();
         option.Action = new Help((HelpAction)option.Action!);
+    }
+
+    /// <summary>Writes the help of <c>spof</c> itself: the commands in groups, the everyday ones first.</summary>
+    public static void WriteOverview(TextWriter output, Command root)
+    {
+        output.WriteLine($"spof {CommandLine.Version}");
+        output.WriteLine(root.Description);
+        output.WriteLine();
+        output.WriteLine("Usage: spof <command> [<path>] [options]");
+        output.WriteLine();
+        var descriptions = root.Subcommands.ToDictionary(command => command.Name, command => command.Description ?? "");
+        var width = descriptions.Keys.Max(name => name.Length);
+        foreach (var (heading, names) in Groups)
+        {
+            Write(output, heading, [.. names.Select(name => (name.PadRight(width), descriptions[name]))]);
+        }
+
+        Write(output, "Examples:", FirstExamples);
+        output.WriteLine("Run 'spof <command> --help' for options and exit codes, or 'spof --version' for the version.");
+    }
+
+    private static void Write(TextWriter output, string heading, (string Left, string Right)[] rows)
+    {
+        output.WriteLine(heading);
+        var width = rows.Max(r => r.Left.Length);
+        foreach (var (left, right) in rows)
+        {
+            output.WriteLine($"  {left.PadRight(width)}  {right}".TrimEnd());
+        }
+
+        output.WriteLine();
     }
 
     /// <summary>The usual help, and behind it what it has no place for.</summary>
@@ -98,9 +147,15 @@ internal static class CommandHelp
 
         public override int Invoke(ParseResult parseResult)
         {
+            var output = parseResult.InvocationConfiguration.Output;
+            if (parseResult.CommandResult.Command is RootCommand root)
+            {
+                WriteOverview(output, root);
+                return (int)ExitCode.Passed;
+            }
+
             usual.MaxWidth = Width;
             var result = usual.Invoke(parseResult);
-            var output = parseResult.InvocationConfiguration.Output;
             if (
                 Examples.TryGetValue(
                     Misspelled.FullName(parseResult.CommandResult.Command).Split(' ').ElementAtOrDefault(1) ?? "",
@@ -113,18 +168,6 @@ internal static class CommandHelp
 
             Write(output, "Exit codes:", ExitCodes);
             return result;
-        }
-
-        private static void Write(TextWriter output, string heading, (string Left, string Right)[] rows)
-        {
-            output.WriteLine(heading);
-            var width = rows.Max(r => r.Left.Length);
-            foreach (var (left, right) in rows)
-            {
-                output.WriteLine($"  {left.PadRight(width)}  {right}".TrimEnd());
-            }
-
-            output.WriteLine();
         }
     }
 }

@@ -7,13 +7,13 @@ internal static class CompletionsCommand
 {
     public static Command Create(TextWriter stdout)
     {
-        var shell = new Argument<string>("shell") { Description = "The shell that reads the script." }.AcceptOnlyFromAmong(
+        var shell = new Argument<string>("shell") { Description = "Your shell." }.AcceptOnlyFromAmong(
             "bash",
             "zsh",
             "fish",
             "pwsh"
         );
-        var command = new Command("completions", "A script that completes commands and options in a shell") { shell };
+        var command = new Command("completions", "Print a shell completion script") { shell };
         command.SetAction(parsed =>
             stdout.Write(Templates.Read("completions/spof." + (parsed.GetValue(shell) is var name and not "pwsh" ? name : "ps1")))
         );

@@ -22,12 +22,11 @@ internal static class ConfigCommand
     {
         var (options, failOn) = (new ScanOptions(), ScanCommand.FailOnOption());
         var baselines = new BaselineOptions(options);
-        var origin = new Option<bool>("--origin") { Description = "With the line, variable or option that each comes from." };
-        var show = new Command("show", "Check spof.yml, and list the settings that a scan with these options has")
+        var origin = new Option<bool>("--origin")
         {
-            origin,
-            failOn,
+            Description = "Also show the line, variable or option that each setting comes from.",
         };
+        var show = new Command("show", "Validate spof.yml and list the effective settings") { origin, failOn };
         Array.ForEach(baselines.All, show.Options.Add);
         options.AddTo(show);
         show.SetAction(parsed =>
@@ -80,9 +79,9 @@ internal static class ConfigCommand
             }
         });
 
-        var schema = new Command("schema", "The JSON Schema of spof.yml, for editors");
+        var schema = new Command("schema", "Print the JSON Schema of spof.yml");
         schema.SetAction(_ => stdout.Write(Templates.Read("spof.schema.json")));
-        return new("config", "The settings in force and where they come from; their schema") { show, schema };
+        return new("config", "Show the effective settings or the schema of spof.yml") { show, schema };
     }
 
     /// <summary>The key of the file that an option overrides; else its own name.</summary>

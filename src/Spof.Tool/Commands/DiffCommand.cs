@@ -9,10 +9,13 @@ internal static class DiffCommand
 {
     public static Command Create(TextWriter stdout)
     {
-        var before = new Argument<string>("base") { Description = "A git ref, the spof.json of a scan, or a baseline." };
+        var before = new Argument<string>("base")
+        {
+            Description = "The earlier state: a Git ref, the spof.json of a scan, or a baseline.",
+        };
         var after = new Argument<string?>("head")
         {
-            Description = "A git ref or a spof.json; the files as they are when left out.",
+            Description = "The later state: a Git ref or a spof.json. Default: the working tree.",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var options = new ScanOptions(new FormatOptions(FormatOptions.Text, FormatOptions.Json, "md"), after);
@@ -21,7 +24,7 @@ internal static class DiffCommand
             Description = "Compare with the last commit that <base> shares with the current branch.",
         };
         var when = OutputOptions.CommentOption();
-        var command = new Command("diff", "What a change makes worse, and what better") { before, after, mergeBase, when };
+        var command = new Command("diff", "Show what a change makes worse or better") { before, after, mergeBase, when };
         options.AddTo(command);
         command.SetAnswer(options.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
@@ -33,10 +36,12 @@ internal static class DiffCommand
             var now = options.Input.GetNames(parsed) is not [var head]
                 ? await Scan.RunAsync(request, null, cancellationToken)
                 : (await earlier.FromFileOrCommitAsync(head)).Source
-                    ?? throw new UserError($"'{head}' holds no system; name a commit that does, or the result of a scan");
+                    ?? throw new UserError(
+                        $"'{head}' does not contain a system. Use a commit that does, or the result of a scan."
+                    );
             var compared =
                 now.System.Inputs.IsEmpty && baseline.Findings.IsEmpty
-                    ? throw new NothingToAnalyse("nothing to analyse on either side")
+                    ? throw new NothingToAnalyse("Nothing to analyze: neither side has a C# project or a manifest.")
                     : Comparison.Compare(now, baseline);
             switch (options.Output.GetFormat(parsed))
             {

@@ -8,7 +8,7 @@ internal static class DoctorCommand
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var source = new AssessmentSource();
-        var command = new Command("doctor", "What was found, read, skipped and not linked, and what mends it");
+        var command = new Command("doctor", "Show what the scan could not read or resolve, and how to fix it");
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
@@ -20,7 +20,12 @@ internal static class DoctorCommand
             }
             else
             {
-                DoctorReport.Write(stdout, checks, source.Scan.Detail(parsed) >= TextDetail.Detailed);
+                DoctorReport.Write(
+                    stdout,
+                    checks,
+                    source.Scan.Detail(parsed) >= TextDetail.Detailed,
+                    source.Output.GetScreen(parsed)
+                );
             }
 
             return (int)ExitCode.Passed;

@@ -12,32 +12,32 @@ internal static class FaultTreeCommand
     {
         var files = new Argument<string[]>("file")
         {
-            Description = "Open-PSA files that together are one model.",
+            Description = "The Open-PSA files that form one model.",
             Arity = ArgumentArity.OneOrMore,
         };
         var order = new Option<int?>("--order")
         {
-            Description = "Largest number of events in a minimal cut set; all when left out.",
+            Description = "The maximum number of events in a minimal cut set. Default: no limit.",
         };
         var top = new Option<string?>("--top")
         {
-            Description = "The gate to judge; the only one that no other gate uses when left out.",
+            Description = "The gate to analyze. Default: the only gate that no other gate uses.",
         };
         var limit = new Option<int>("--limit")
         {
-            Description = "How many cut sets and events are listed.",
+            Description = "The number of cut sets and events to list.",
             DefaultValueFactory = _ => 20,
         };
         var noProbability = new Option<bool>("--no-probability")
         {
-            Description = "Leave out the probability and the importances.",
+            Description = "Skip the probability and the importance measures.",
         };
-        var noCutSets = new Option<bool>("--no-cut-sets") { Description = "Leave out the minimal cut sets." };
+        var noCutSets = new Option<bool>("--no-cut-sets") { Description = "Skip the minimal cut sets." };
         var format = new FormatOptions();
         var timeLimit = TimeLimitOption.Create();
         order.AtLeast(1);
         limit.AtLeast(0);
-        var command = new Command("faulttree", "Minimal cut sets, probability and importances of an Open-PSA fault tree")
+        var command = new Command("faulttree", "Compute the minimal cut sets and probability of an Open-PSA fault tree")
         {
             files,
             order,

@@ -15,7 +15,8 @@ internal static class FindingSearch
             id.Length >= ShortestFingerprint && id.All(Uri.IsHexDigit)
                 ? [.. assessment.Findings.Where(f => f.Fingerprint.StartsWith(id, StringComparison.OrdinalIgnoreCase))]
                 : [];
-        return found.Length > 1 ? throw new UserError($"'{id}' fits {found.Length} findings; give more digits")
+        return found.Length > 1
+                ? throw new UserError($"'{id}' matches {found.Length} findings. Give more characters of the fingerprint.")
             : found.Length == 1 ? found
             : About(assessment, id, commands);
     }
@@ -52,9 +53,11 @@ internal static class FindingSearch
         Finding[] judged = [.. found.Where(f => f.TargetRole == TargetRole.Judged)];
         return judged.Length > 0 ? judged
             : found.Length > 0 ? found
-            : entryPoints.Count > 0 ? throw new UserError($"nothing was found that stops '{name}' alone")
+            : entryPoints.Count > 0 ? throw new UserError($"No single point of failure was found for '{name}'.")
             : ids.Count > 0
-                ? throw new UserError($"nothing was found about '{name}'; what stops without it: {commands.Fail(name)}")
+                ? throw new UserError(
+                    $"There are no findings about '{name}'. To see its blast radius, run: {commands.Fail(name)}"
+                )
             : throw NodeSearch.NotFound(targets, [name]);
     }
 }

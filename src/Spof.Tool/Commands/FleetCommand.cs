@@ -11,7 +11,7 @@ internal static class FleetCommand
     private const int Slowest = 5;
 
     public static Command Create(TextWriter stdout, TextWriter stderr) =>
-        new("fleet", "Make the fragments of many repositories, in shards") { Scan(stdout, stderr), Status(stdout) };
+        new("fleet", "Scan many repositories in parallel shards") { Scan(stdout, stderr), Status(stdout) };
 
     private static Command Scan(TextWriter stdout, TextWriter stderr)
     {
@@ -19,36 +19,37 @@ internal static class FleetCommand
         {
             Required = true,
             HelpName = "file",
-            Description = "One repository a line, as source[,name[,size]]: a folder, or an address that git clones.",
+            Description = "A file with one repository per line, as source[,name[,size]]. A source is a folder or a Git URL.",
         };
         var folder = new Option<string>("--work")
         {
             Required = true,
             HelpName = "folder",
-            Description = "Where the fragments go; all shards may share it.",
+            Description = "The folder for the fragments. All shards can share it.",
         };
         var shard = new Option<string?>("--shard")
         {
             HelpName = "i/n|auto",
-            Description = "Take only this part of the list; auto asks Slurm, Kubernetes, GitLab, Azure or AWS Batch.",
+            Description =
+                "Scan only this shard of the list. 'auto' gets the shard from Slurm, Kubernetes, GitLab, Azure or AWS Batch.",
         };
         var shards = new Option<int?>("--shards")
         {
             HelpName = "n",
-            Description = "How many shards there are, where the engine does not say.",
+            Description = "The number of shards, if the scheduler does not provide it.",
         };
         var jobs = new Option<int>("--jobs")
         {
             HelpName = "n",
-            Description = "Repositories at a time; default: one for each core.",
+            Description = "The number of repositories to scan in parallel. Default: one per core.",
         };
         var resume = new Option<bool>("--resume")
         {
-            Description = "Leave what was scanned with the same files, options and tool.",
+            Description = "Skip repositories whose files, options and spof version are unchanged.",
         };
         var (scan, limit) = (new ScanOptions(), TimeLimitOption.Create());
-        limit.Description = $"Seconds after which one repository counts as failed; default: {UsualSeconds}.";
-        var command = new Command("scan", "Make the fragment of each repository of a list")
+        limit.Description = $"The timeout for each repository, in seconds. Default: {UsualSeconds}.";
+        var command = new Command("scan", "Write a fragment for each repository in a list")
         {
             list,
             folder,
@@ -66,7 +67,7 @@ internal static class FleetCommand
                 var atOnce =
                     parsed.GetResult(jobs) is null ? Environment.ProcessorCount
                     : parsed.GetValue(jobs) is > 0 and var count ? count
-                    : throw new UserError("--jobs takes a positive number");
+                    : throw new UserError("--jobs must be a positive number.");
                 var (all, work) = (RepositoryList.Read(parsed.GetValue(list)!), new WorkFolder(parsed.GetValue(folder)!));
                 work.WriteNames(all.Select(r => r.Name));
                 var worker = new FleetWorker(
@@ -105,12 +106,14 @@ internal static class FleetCommand
 
     private static Command Status(TextWriter stdout)
     {
-        var folder = new Argument<string>("work") { Description = "The folder that 'fleet scan' writes to." };
-        var command = new Command("status", "What is done, what has failed, and what took longest") { folder };
+        var folder = new Argument<string>("work") { Description = "The work folder of 'spof fleet scan'." };
+        var command = new Command("status", "Show the progress, the failures and the slowest repositories") { folder };
         command.SetAction(parsed =>
         {
             var work = new WorkFolder(parsed.GetValue(folder)!);
-            var all = (work.Names() ?? throw new UserError($"no fleet has written to '{parsed.GetValue(folder)}'"))
+            var all = (
+                work.Names() ?? throw new UserError($"'{parsed.GetValue(folder)}' is not a work folder of 'spof fleet scan'.")
+            )
                 .Select(name => (Name: name, Status: work.StatusOf(name)))
                 .ToArray();
             var done = all.Where(r => r.Status is { Error: null }).OrderByDescending(r => r.Status!.Seconds).ToArray();

@@ -15,14 +15,18 @@ internal static class FragmentCommand
         var output = new Option<string?>("--output", "-o")
         {
             HelpName = "file",
-            Description = $"Where it goes; default: NAME{FragmentFile.Extension}.",
+            Description = $"The file to write. Default: NAME{FragmentFile.Extension}.",
         };
         var name = new Option<string?>("--name")
         {
             HelpName = "name",
-            Description = "What the repository is called among the others; default: the name of the scanned folder.",
+            Description = "The name of the repository in the merged system. Default: the name of the scanned folder.",
         };
-        var command = new Command("fragment", "What one repository provides and needs, for a merge") { output, name };
+        var command = new Command("fragment", "Write what one repository provides and requires, for 'spof merge'")
+        {
+            output,
+            name,
+        };
         options.AddTo(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
@@ -32,7 +36,7 @@ internal static class FragmentCommand
                 if (!FragmentHead.IsRepositoryName(repository))
                 {
                     throw new UserError(
-                        $"'{repository}' cannot be the name of a repository, which holds letters, digits, '.', '-', '_' and '/'; give one with --name"
+                        $"'{repository}' is not a valid repository name. Set --name to a name with only letters, digits, '.', '-', '_' and '/'."
                     );
                 }
 
@@ -52,7 +56,9 @@ internal static class FragmentCommand
 
                 var file = parsed.GetValue(output) ?? repository.Replace('/', '-') + FragmentFile.Extension;
                 OutputFile.Write(
-                    file == OutputTarget.Stdout ? throw new UserError("a fragment is no text; name a file") : file,
+                    file == OutputTarget.Stdout
+                        ? throw new UserError("A fragment is binary and cannot go to stdout. Give a file name.")
+                        : file,
                     stream => FragmentFile.Write(stream, [fragment])
                 );
                 if (options.Output.IsJson(parsed))
@@ -71,7 +77,7 @@ internal static class FragmentCommand
                 else if (!options.IsSilent(parsed))
                 {
                     await stderr.WriteLineAsync(
-                        $"spof: {repository} provides {Count(fragment.Head.Provides)} and needs {Count(fragment.Head.Needs)}: {SafeText.MakeSafe(file)}"
+                        $"spof: {repository} provides {Count(fragment.Head.Provides)} and requires {Count(fragment.Head.Needs)}: {SafeText.MakeSafe(file)}"
                     );
                 }
             }

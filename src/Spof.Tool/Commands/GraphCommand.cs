@@ -12,16 +12,16 @@ internal static class GraphCommand
         );
         var focus = new Option<string[]>("--focus")
         {
-            HelpName = "node",
-            Description = "Only this part and its neighbours; repeatable.",
+            HelpName = "component",
+            Description = "Show only this component and its neighbors. Repeatable.",
         };
         var depth = new Option<int>("--depth")
         {
-            Description = "How many links from the focus are followed.",
+            Description = "The number of dependencies to follow from the focus.",
             DefaultValueFactory = _ => 1,
         };
         depth.AtLeast(0);
-        var command = new Command("graph", "Who needs whom, as Mermaid, DOT, GraphML, Structurizr or Backstage") { focus, depth };
+        var command = new Command("graph", "Export the dependency graph for Mermaid, Graphviz and other tools") { focus, depth };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
@@ -38,7 +38,7 @@ internal static class GraphCommand
                 [] => throw NodeSearch.NotFound(targets, wanted),
                 [var only] => only,
                 var several => throw new UserError(
-                    $"a graph shows one target: choose with --target {string.Join(" or ", several.Select(t => t.Id))}"
+                    $"A graph shows one target. Select it with --target {string.Join(" or ", several.Select(t => t.Id))}."
                 ),
             };
             stdout.Write(
@@ -50,7 +50,7 @@ internal static class GraphCommand
                     parsed.GetValue(depth)
                 )
                     ?? throw new UserError(
-                        $"more than {GraphExport.MostMermaidEdges} links are too many for Mermaid; take a part with --focus NODE --depth N, or --format dot"
+                        $"The graph has more than {GraphExport.MostMermaidEdges} edges, which is too many for Mermaid. Use --focus COMPONENT --depth N, or --format dot."
                     )
             );
             return (int)ExitCode.Passed;

@@ -21,30 +21,30 @@ internal static class MergeCommand
         var inputs = new Argument<string[]>("fragments")
         {
             Arity = ArgumentArity.OneOrMore,
-            Description = "Files of fragments, folders with such, or the work folder of a fleet.",
+            Description = "Fragment files, folders that contain them, or the work folder of 'spof fleet scan'.",
         };
         var config = new Option<string?>("--org")
         {
             HelpName = "file",
-            Description = $"Rules for names that none or several provide; default: {UsualSettings} in the current folder.",
+            Description =
+                $"Rules for names that no repository or several repositories provide. Default: {UsualSettings} in the current folder.",
         };
         var changed = new Option<string[]>("--changed")
         {
             HelpName = "file",
             Description =
-                "A new fragment in place of the old one: answer only for the entry points that it can reach; repeatable.",
+                "Replace a repository's fragment with this one, and analyze only the entry points that it can affect. Repeatable.",
         };
         var bundle = new Option<string?>("--bundle")
         {
             HelpName = "file",
-            Description = $"Only put the fragments into one file ({FragmentFile.Extension}), for a later merge.",
+            Description = $"Only bundle the fragments into one {FragmentFile.Extension} file for a later merge.",
         };
         var strict = new Option<bool>("--strict")
         {
-            Description =
-                "A repository or an input that is not wholly read, or a statement that does not apply, ends in exit code 4.",
+            Description = "Exit with code 4 if a repository or an input is not fully read, or if a setting does not apply.",
         };
-        var command = new Command("merge", "Join the fragments of many repositories into one system") { inputs };
+        var command = new Command("merge", "Analyze the fragments of many repositories as one system") { inputs };
         Array.ForEach(
             [
                 .. outputs.All,
@@ -75,13 +75,13 @@ internal static class MergeCommand
                     fragments[name] = fragments.ContainsKey(name)
                         ? fragment
                         : throw new UserError(
-                            $"--changed: no fragment is called '{name}'; give 'spof fragment' the --name of the one that it replaces, or name a new repository among the fragments too"
+                            $"--changed: No fragment is named '{name}'. Run 'spof fragment' with the --name of the fragment to replace, or also pass a new repository as an argument."
                         );
                 }
 
                 if (fragments.Count == 0)
                 {
-                    throw new NothingToAnalyse($"nothing to analyse: no fragment (*{FragmentFile.Extension}) was found");
+                    throw new NothingToAnalyse($"Nothing to analyze: no fragment (*{FragmentFile.Extension}) was found.");
                 }
 
                 if (parsed.GetValue(bundle) is { } file)
@@ -119,7 +119,7 @@ internal static class MergeCommand
                     if (affected is not null && !scan.IsSilent(parsed))
                     {
                         stderr.WriteLine(
-                            $"spof: judged are the entry points that the change can reach, of {affected.Count} of {fragments.Count} repositories"
+                            $"spof: Analyzing the entry points that the change can affect, in {affected.Count} of {fragments.Count} repositories."
                         );
                     }
 
@@ -177,5 +177,5 @@ internal static class MergeCommand
         File.Exists(named ?? UsualSettings)
             ? OrganizationReader.Read(Path.GetFileName(named ?? UsualSettings), File.ReadAllText(named ?? UsualSettings))
         : named is null ? OrganizationSettings.Default
-        : throw new UserError($"--org: '{named}' does not exist");
+        : throw new UserError($"--org: '{named}' does not exist.");
 }

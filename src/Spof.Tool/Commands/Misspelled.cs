@@ -25,13 +25,13 @@ internal static class Misspelled
             var known = command
                 .Options.Concat(parsed.RootCommandResult.Command.Options)
                 .SelectMany(o => o.Aliases.Append(o.Name));
-            return $"'{option}' is no option of '{FullName(command)}'{DidYouMean(option, known)}";
+            return $"'{option}' is not an option of '{FullName(command)}'.{DidYouMean(option, known)}";
         }
 
         return command.Subcommands.Count > 0 && parsed.UnmatchedTokens is [var word, ..]
             ? Path.Exists(word)
-                ? $"'{word}' is no command; to scan it: spof scan {word}"
-                : $"'{word}' is no command{DidYouMean(word, command.Subcommands.Select(c => c.Name))}"
+                ? $"'{word}' is not a command. To scan it, run: spof scan {word}"
+                : $"'{word}' is not a command.{DidYouMean(word, command.Subcommands.Select(c => c.Name))}"
             : null;
     }
 
@@ -46,6 +46,6 @@ internal static class Misspelled
             .OrderBy(k => k.Distance)
             .ThenBy(k => k.Name, StringComparer.Ordinal)
             .First();
-        return near.Distance <= text.TrimStart('-').Length / 2 ? $"; did you mean '{near.Name}'?" : "";
+        return near.Distance <= text.TrimStart('-').Length / 2 ? $" Did you mean '{near.Name}'?" : "";
     }
 }

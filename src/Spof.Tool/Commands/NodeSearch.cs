@@ -58,7 +58,7 @@ internal static class NodeSearch
     {
         var known = targets.SelectMany(t => WhatIf.FixesFor(system, t, FindAll(t, lost).Select(n => n.Id))).Distinct().ToArray();
         return new UserError(
-            $"no target knows all of {Quoted(wanted)}; for what is lost there is {(known.Length == 0 ? "none" : string.Join(", ", known))}"
+            $"No target supports all of the fixes {Quoted(wanted)}. Fixes for the failed components: {(known.Length == 0 ? "none" : string.Join(", ", known))}."
         );
     }
 
@@ -71,7 +71,9 @@ internal static class NodeSearch
         var ids = WhatIf.Find(target, text);
         return ids.Length <= 1
             ? ids.FirstOrDefault()
-            : throw new UserError($"'{text}' fits several nodes of {target.Id}: {string.Join(", ", ids)}");
+            : throw new UserError(
+                $"'{text}' matches several components of {target.Id}. Use one of these IDs: {string.Join(", ", ids)}"
+            );
     }
 
     private static string Quoted(IEnumerable<string> texts) => string.Join(", ", texts.Select(t => $"'{t}'"));

@@ -18,7 +18,7 @@ internal static class OptionBounds
                 )
             )
             {
-                result.AddError($"{option.Name} takes a number from {least}");
+                result.AddError($"{option.Name} must be a number of at least {least}.");
             }
         });
 }

@@ -10,12 +10,12 @@ internal sealed class OutputOptions
     {
         HelpName = "[format=]path",
         Description =
-            "Also write a file, by its extension .html, .json, .sarif, .md, .csv, .opsa.xml or .txt; repeatable; - is stdout.",
+            "Also write a file. The extension sets the format: .html, .json, .sarif, .md, .csv, .opsa.xml or .txt. Use - for stdout. Repeatable.",
     };
 
     private readonly Option<string?> _titles = new Option<string?>("--sarif-titles")
     {
-        Description = "Whether an alert is called after its rule (default), or says what stops.",
+        Description = "Whether a SARIF alert has the title of its rule or of its finding. Default: rule.",
     }.AcceptOnlyFromAmong("rule", "finding");
 
     private readonly Option<CommentWhen> _when = CommentOption();
@@ -32,7 +32,8 @@ internal sealed class OutputOptions
         new Option<CommentWhen>("--comment-when")
         {
             HelpName = "when",
-            Description = "When the comment has a text: changed (default), worse or always.",
+            Description =
+                "When to write a pull request comment: changed, worse, always. Otherwise the comment is empty. Default: changed.",
         }.AcceptOnlyFromAmong("changed", "worse", "always");
 
     /// <inheritdoc cref="OutputTarget.ParseAll"/>

@@ -10,7 +10,7 @@ internal static class ReportCommand
     {
         var outputs = new OutputOptions();
         var result = new Argument<string>("result") { Description = "The spof.json of a scan." };
-        var command = new Command("report", "Draw the result of a scan again, without a scan") { result };
+        var command = new Command("report", "Write reports from the spof.json of an earlier scan") { result };
         Array.ForEach(outputs.All, command.Options.Add);
         command.SetAction(parsed =>
         {

@@ -13,7 +13,7 @@ namespace Spof.Tool.Commands;
 internal static class RiskCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr) =>
-        new("risk", "Accept a finding with owner, reason and end; list, renew, prune")
+        new("risk", "Accept a risk until an expiry date, and manage accepted risks")
         {
             Accept(stdout, stderr),
             List(stdout, stderr),
@@ -22,34 +22,34 @@ internal static class RiskCommand
         };
 
     private static Argument<string> FindingArgument() =>
-        new("finding") { Description = "8 or more characters of its fingerprint, or a name such as orders-db." };
+        new("finding") { Description = "A component name such as orders-db, or 8 or more characters of a fingerprint." };
 
     private static Option<string> UntilOption() =>
         new("--until")
         {
             HelpName = "date",
             Required = true,
-            Description = "Last day, such as 2027-03-31; within a year.",
+            Description = "The expiry date, such as 2027-03-31, or a period from today, such as 90d or 6w. At most 365 days.",
         };
 
     private static Command Accept(TextWriter stdout, TextWriter stderr)
     {
         var (source, id, until) = (new AssessmentSource(), FindingArgument(), UntilOption());
-        var owner = new Option<string>("--owner") { Required = true, Description = "Who answers for it." };
-        var reason = new Option<string>("--reason") { Required = true, Description = "Why it is taken." };
-        var ticket = new Option<string?>("--ticket") { Description = "Where the repair is planned." };
+        var owner = new Option<string>("--owner") { Required = true, Description = "The person or team that owns the risk." };
+        var reason = new Option<string>("--reason") { Required = true, Description = "Why the risk is accepted." };
+        var ticket = new Option<string?>("--ticket") { Description = "The ticket that tracks the fix." };
         var entryPoints = new Option<string[]>("--entry-point")
         {
             HelpName = "name",
-            Description = "It holds only while nothing but these stop; repeatable.",
+            Description = "Accept the risk only while it affects no other entry points than these. Repeatable.",
         };
         var where = new Option<string>("--where")
         {
-            Description = "Into .spof/risks.yml, or as a comment into the manifest.",
+            Description = "Write the acceptance to .spof/risks.yml (file) or as a comment in the manifest (inline).",
             DefaultValueFactory = _ => "file",
         }.AcceptOnlyFromAmong("file", "inline");
-        var dryRun = new Option<bool>("--dry-run", "-n") { Description = "Show what would be written." };
-        var command = new Command("accept", "Take the risk of one finding")
+        var dryRun = new Option<bool>("--dry-run", "-n") { Description = "Show the change without writing it." };
+        var command = new Command("accept", "Accept the risk of one finding")
         {
             id,
             owner,
@@ -74,13 +74,13 @@ internal static class RiskCommand
             var isMerged = !assessment.System.Repositories.IsEmpty;
             if (isMerged && isInline)
             {
-                throw new UserError("a comment speaks for one repository, not for a merged system; leave out --where");
+                throw new UserError("An inline comment applies to one repository, not to a merged system. Omit --where.");
             }
 
             if (finding.Acceptance is { } earlier)
             {
                 throw new UserError(
-                    $"{earlier.Owner} has accepted it until {earlier.Until:O} ({earlier.At}); 'spof risk renew' moves that day"
+                    $"{earlier.Owner} has already accepted this risk until {earlier.Until:O} ({earlier.At}). Run 'spof risk renew' to change the expiry date."
                 );
             }
 
@@ -91,7 +91,9 @@ internal static class RiskCommand
             var added =
                 !isInline ? RiskEdits.Entry(finding, taken, scope)
                 : scope.Length == 0 ? RiskEdits.Comment(finding, taken)
-                : throw new UserError("a comment accepts it for all entry points; leave out --where");
+                : throw new UserError(
+                    "An inline comment accepts the risk for all entry points. Omit --where to use --entry-point."
+                );
             var file = isInline
                 ? Path.GetFullPath(finding.Place!.At.Path, request.Folder)
                 : RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, isMerged ? request.Folder : request.Root);
@@ -103,8 +105,8 @@ internal static class RiskCommand
                     text => isInline ? LineEdits.Insert(text, finding.Place!.At.Line, added) : LineEdits.Append(text, added),
                     async () => (await AgainAsync()).Findings.Any(f => f.Fingerprint == finding.Fingerprint && f.IsAccepted),
                     scope.Length > 0
-                        ? "it stops other entry points than those named"
-                        : "a scan would not take that for an acceptance of it"
+                        ? "The finding also affects entry points that --entry-point does not name."
+                        : "A scan would not match the acceptance to this finding."
                 );
             }
 
@@ -141,7 +143,9 @@ internal static class RiskCommand
                     : await Scan.RunAsync(source.Request(parsed), null, cancellationToken);
 
             string Said(Option<string> option) =>
-                parsed.GetValue(option)!.Trim() is { Length: > 0 } text ? text : throw new UserError($"{option.Name} is empty");
+                parsed.GetValue(option)!.Trim() is { Length: > 0 } text
+                    ? text
+                    : throw new UserError($"{option.Name} must not be empty.");
         });
         return command;
     }
@@ -155,8 +159,8 @@ internal static class RiskCommand
             Description = "List only acceptances that have expired or expire within this period, such as 30 or 30d.",
             CustomParser = ParseDays,
         };
-        var owner = new Option<string?>("--owner") { Description = "Only those of this owner." };
-        var command = new Command("list", "All accepted risks, those that end first at the top") { expiring, owner };
+        var owner = new Option<string?>("--owner") { Description = "List only the risks of this owner." };
+        var command = new Command("list", "List the accepted risks by expiry date") { expiring, owner };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
@@ -188,7 +192,7 @@ internal static class RiskCommand
     private static Command Renew(TextWriter stdout, TextWriter stderr)
     {
         var (source, id, until) = (new AssessmentSource(), FindingArgument(), UntilOption());
-        var command = new Command("renew", "Move the last day of an acceptance, wherever it is written") { id, until };
+        var command = new Command("renew", "Change the expiry date of an accepted risk") { id, until };
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
@@ -202,7 +206,7 @@ internal static class RiskCommand
             var taken = (
                 Array.FindAll(found, f => f.Acceptance is not null) is [_, ..] accepted
                     ? One(accepted, parsed.GetValue(id)!)
-                    : throw new UserError("nobody has accepted it; 'spof risk accept' does")
+                    : throw new UserError("This risk is not accepted. Run 'spof risk accept' first.")
             ).Acceptance!;
             var file = Path.GetFullPath(taken.At.Path, request.Folder);
             RepositoryFile.Write(request.Root, file, RiskEdits.Renew(RepositoryFile.Read(request.Root, file), taken, day));
@@ -232,7 +236,7 @@ internal static class RiskCommand
     private static Command Prune(TextWriter stdout, TextWriter stderr)
     {
         var source = new AssessmentSource();
-        var command = new Command("prune", "Remove the acceptances of findings that are gone");
+        var command = new Command("prune", "Remove the acceptances of resolved findings");
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
@@ -311,7 +315,7 @@ internal static class RiskCommand
         }
         catch (SettingsException problem)
         {
-            throw new UserError(problem.Problem);
+            throw new UserError($"The expiry date {day:O} is invalid: {problem.Problem}.");
         }
     }
 
@@ -321,7 +325,7 @@ internal static class RiskCommand
         {
             [var only] => only,
             var several => throw new UserError(
-                $"that fits {several.Length} findings; name one: {string.Join(", ", several.Take(8).Select(f => $"{f.Fingerprint[..8]} ({f.RuleId} {f.NodeName})"))}"
+                $"'{name}' matches {several.Length} findings. Use one of these fingerprints: {string.Join(", ", several.Take(8).Select(f => $"{f.Fingerprint[..8]} ({f.RuleId} {f.NodeName})"))}"
             ),
         };
 
@@ -338,7 +342,7 @@ internal static class RiskCommand
         RepositoryFile.Write(root, file, change(before));
         try
         {
-            isKept = await works() ? true : throw new UserError($"nothing is written: {otherwise}");
+            isKept = await works() ? true : throw new UserError($"Nothing was written. {otherwise}");
         }
         finally
         {

@@ -13,7 +13,7 @@ internal static class ScanCommand
     public static Option<string?> FailOnOption() =>
         new Option<string?>("--fail-on")
         {
-            Description = "Level from which a finding ends in exit code 1; default: error.",
+            Description = "Exit with code 1 if a finding has this severity or a higher one. Default: error.",
         }.AcceptOnlyFromAmong("error", "warning", "note", "none");
 
     public static Command Create(TextWriter stdout, TextWriter stderr)
@@ -25,12 +25,12 @@ internal static class ScanCommand
         var strict = new Option<bool>("--strict")
         {
             Description =
-                "An input that is not wholly read, or a statement of spof.yml or .spof/risks.yml that does not apply, ends in exit code 4.",
+                "Exit with code 4 if an input is not fully read, or if an entry of spof.yml or .spof/risks.yml does not apply.",
         };
         var order = new Option<int?>("--order")
         {
             HelpName = "2-10",
-            Description = "Also count and list cut sets of up to so many instances and third parties (3 to 10); default: 2.",
+            Description = "List combined failures (cut sets) of up to this many instances and third parties. Default: 2.",
         };
         order.Validators.Add(result =>
         {
@@ -42,10 +42,10 @@ internal static class ScanCommand
                 )
             )
             {
-                result.AddError("--order takes a number from 2 to 10");
+                result.AddError("--order must be a number from 2 to 10.");
             }
         });
-        var command = new Command("scan", "Build the graph, find single points of failure, write reports");
+        var command = new Command("scan", "Find single points of failure and write reports");
         foreach (var option in (Option[])[.. outputs.Files, failOn, strict, .. baselines.All, order])
         {
             command.Options.Add(option);

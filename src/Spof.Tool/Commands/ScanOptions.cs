@@ -27,64 +27,75 @@ internal sealed class ScanOptions
         {
             HelpName = "folder",
             Description =
-                "Root of the repository: build files up to it are read, and paths in SARIF start there; default: nearest parent with .git, else the scanned folder.",
+                "The repository root. Build files are read up to it, and SARIF paths are relative to it. Default: the nearest parent with .git, or the scanned folder.",
         };
 
     public Option<string?> Config { get; } =
         new("--config")
         {
             HelpName = "file",
-            Description = "Configuration file; default: spof.yml in the scanned folder or a parent up to the root.",
+            Description = "The configuration file. Default: spof.yml in the scanned folder or in a parent up to the root.",
         };
 
-    public Option<bool> NoConfig { get; } = new("--no-config") { Description = "Read no configuration file." };
+    public Option<bool> NoConfig { get; } = new("--no-config") { Description = "Do not read a configuration file." };
 
     public Option<string?> Environment { get; } =
         new("--environment")
         {
             HelpName = "name",
-            Description = "Environment that chooses overlays; default: each workload's own, else Production.",
+            Description =
+                "The environment that selects overlays and values files. Default: the one that each workload sets, or Production.",
         };
 
     public Option<string?> Target { get; } =
-        new("--target") { HelpName = "target", Description = "Id or name of the deployment target to judge." };
+        new("--target") { HelpName = "target", Description = "The ID or name of the deployment target to analyze." };
 
     public Option<string[]> Values { get; } =
         new("--values")
         {
             HelpName = "file",
-            Description = "Values for the Helm chart that the file lies in, else for all charts; repeatable.",
+            Description = "A Helm values file. It applies to the chart that contains it, or else to all charts. Repeatable.",
         };
 
     public Option<string[]> Set { get; } =
-        new("--set") { HelpName = "key=value", Description = "A value for all Helm charts; repeatable." };
+        new("--set") { HelpName = "key=value", Description = "Set a value for all Helm charts. Repeatable." };
 
     public Option<string[]> SetString { get; } =
-        new("--set-string") { HelpName = "key=value", Description = "The same, always as a text." };
+        new("--set-string") { HelpName = "key=value", Description = "Like --set, but the value is always a string." };
 
-    public Option<string[]> SetJson { get; } = new("--set-json") { HelpName = "key=json", Description = "The same, as JSON." };
+    public Option<string[]> SetJson { get; } =
+        new("--set-json") { HelpName = "key=json", Description = "Like --set, but the value is JSON." };
 
     public Option<string[]> SetFile { get; } =
-        new("--set-file") { HelpName = "key=file", Description = "The same, as the text of a file in the scanned folder." };
+        new("--set-file")
+        {
+            HelpName = "key=file",
+            Description = "Like --set, but the value is read from a file in the scanned folder.",
+        };
 
     public Option<string[]> SetLiteral { get; } =
-        new("--set-literal") { HelpName = "key=value", Description = "The same, as one text with its commas and backslashes." };
+        new("--set-literal")
+        {
+            HelpName = "key=value",
+            Description = "Like --set, but commas and backslashes are kept as they are.",
+        };
 
     public Option<string[]> VariableFiles { get; } =
         new("--var-file")
         {
             HelpName = "file",
-            Description = "Variables for the Terraform module that the file lies in, else for all; repeatable.",
+            Description =
+                "A Terraform variables file. It applies to the module that contains it, or else to all modules. Repeatable.",
         };
 
     public Option<string[]> Variables { get; } =
-        new("--var") { HelpName = "name=value", Description = "A variable for all root modules of Terraform; repeatable." };
+        new("--var") { HelpName = "name=value", Description = "Set a variable for all Terraform root modules. Repeatable." };
 
     public Option<string[]> Parameters { get; } =
         new("--parameters")
         {
             HelpName = "file",
-            Description = "For Bicep, ARM, CloudFormation or Aspire: a file, or name=value; repeatable.",
+            Description = "A parameters file or a name=value pair for Bicep, ARM, CloudFormation or Aspire. Repeatable.",
         };
 
     public Option<string> Verbosity { get; } =
@@ -92,59 +103,58 @@ internal sealed class ScanOptions
         {
             HelpName = "level",
             Description =
-                "quiet, minimal, normal (with chains of evidence), detailed or diagnostic; q, m, n, d and diag for short.",
+                "The level of detail: q[uiet], m[inimal], n[ormal], d[etailed], diag[nostic]. 'normal' adds the evidence of each finding.",
             Arity = ArgumentArity.ZeroOrOne,
             DefaultValueFactory = result => result.Parent is OptionResult { Implicit: false } ? Diagnostic : "minimal",
         };
 
     public Option<bool> Quiet { get; } = new("--quiet", "-q") { Description = "The same as -v quiet." };
 
-    public Option<bool> NoLogo { get; } = new("--nologo") { Description = "No progress and no closing line on stderr." };
+    public Option<bool> NoLogo { get; } =
+        new("--nologo") { Description = "Do not show progress, or the gate line of a scan that passes." };
 
     public Option<bool> Exact { get; } =
         new("--exact")
         {
             Description =
-                "Let the installed SDK evaluate the projects; this runs MSBuild code of the repository, but neither builds nor restores.",
+                "Evaluate the projects with the installed SDK. This runs the repository's MSBuild code, but does not build or restore.",
         };
 
     public Option<bool> Restore { get; } =
         new("--restore")
         {
             Description =
-                "Restore the packages of the scanned projects first; this uses the network, writes obj folders and runs MSBuild code of the repository.",
+                "Restore NuGet packages first. This uses the network, writes obj folders and runs the repository's MSBuild code.",
         };
 
     public Option<string?> BinaryLog { get; } =
         new("--binlog")
         {
             HelpName = "file",
-            Description =
-                "Binary log of a full build of this folder (dotnet build -bl --no-incremental): take the compiler calls from it.",
+            Description = "Read the compiler arguments from the binary log of a full build (dotnet build -bl --no-incremental).",
         };
 
-    public Option<bool> NoCache { get; } =
-        new("--no-cache") { Description = "Neither use nor keep what an earlier scan of the same inputs read." };
+    public Option<bool> NoCache { get; } = new("--no-cache") { Description = "Do not read or write the scan cache." };
 
     /// <summary>For measuring what following the routes costs.</summary>
     public Option<bool> NoRoutes { get; } = new("--no-routes") { Hidden = true };
 
     public Option<bool> IgnoreAcceptances { get; } =
-        new("--ignore-acceptances") { Description = "Show and judge findings whose risk was accepted like all others." };
+        new("--ignore-acceptances") { Description = "Treat accepted risks like any other finding." };
 
     public Option<string?> Now { get; } =
         new("--now")
         {
             HelpName = "date",
             Description =
-                "Day of the scan for the end of acceptances, such as 2027-03-31; default: SOURCE_DATE_EPOCH, else today.",
+                "Check expiry dates as of this date, such as 2027-03-31, or 30d from today. Default: SOURCE_DATE_EPOCH, or today.",
         };
 
     public Option<decimal> Load { get; } =
         new("--load")
         {
             HelpName = "factor",
-            Description = "What every declared or derived load is multiplied by, such as 0.8 for 80 %; default: 1.",
+            Description = "Multiply every declared or derived load by this factor, such as 0.8 for 80%.",
             DefaultValueFactory = _ => 1,
         };
 
@@ -167,7 +177,7 @@ internal sealed class ScanOptions
                 )
             )
             {
-                result.AddError("--load takes a factor from 0 to 1000, such as 0.8 for 80 % of the load");
+                result.AddError("--load must be a factor from 0 to 1000, such as 0.8 for 80% of the load.");
             }
         });
     }
@@ -295,7 +305,7 @@ internal sealed class ScanOptions
                     .Select(given =>
                         given.Split('=', 2) is [var key, var file]
                             ? $"{key}={ScannedFile(SetFile, file, folder)}"
-                            : throw new UserError($"{SetFile.Name} takes key=file")
+                            : throw new UserError($"{SetFile.Name} must have the form key=file.")
                     ),
             ],
             SetLiteral = [.. parsed.GetValue(SetLiteral) ?? []],
@@ -303,7 +313,7 @@ internal sealed class ScanOptions
             Variables =
             [
                 .. (parsed.GetValue(Variables) ?? []).Select(given =>
-                    given.Contains('=') ? given : throw new UserError($"{Variables.Name} takes name=value")
+                    given.Contains('=') ? given : throw new UserError($"{Variables.Name} must have the form name=value.")
                 ),
             ],
             Parameters =
@@ -358,13 +368,13 @@ internal sealed class ScanOptions
         var isFile = File.Exists(full);
         if (!isFile && !Directory.Exists(full))
         {
-            throw new UserError($"'{path}' does not exist");
+            throw new UserError($"The path '{path}' does not exist.");
         }
 
         // A project of another language passes: what lies around it is read, and the reader of C# says what it does not read.
         if (isFile && !PathOptions.IsProjectFile(full))
         {
-            throw new UserError($"'{path}' is neither a folder nor a solution or C# project");
+            throw new UserError($"'{path}' is not a folder, a solution or a C# project.");
         }
 
         var folder = isFile ? Path.GetDirectoryName(full)! : full;
@@ -373,7 +383,7 @@ internal sealed class ScanOptions
             : RepositoryRoot(folder);
         if (!Directory.Exists(root) || !ScanRoot.IsBelow(root, folder))
         {
-            throw new UserError($"the root '{root}' does not hold '{path}'");
+            throw new UserError($"The root '{root}' does not contain '{path}'.");
         }
 
         return (folder, isFile ? full : null, root);
@@ -392,10 +402,10 @@ internal sealed class ScanOptions
     private static string ScannedFile(Option option, string path, string folder) =>
         ExistingFile(path, option.Name) is var full && ScanRoot.IsBelow(folder, full)
             ? Path.GetRelativePath(folder, full).Replace('\\', '/')
-            : throw new UserError($"{option.Name}: '{path}' is not in the scanned folder");
+            : throw new UserError($"{option.Name}: '{path}' is not in the scanned folder.");
 
     private static string ExistingFile(string path, string option) =>
-        File.Exists(path) ? System.IO.Path.GetFullPath(path) : throw new UserError($"{option}: '{path}' does not exist");
+        File.Exists(path) ? System.IO.Path.GetFullPath(path) : throw new UserError($"{option}: '{path}' does not exist.");
 
     /// <summary>The day of the scan: as asked for, else that of a reproducible build, else today.</summary>
     public DateOnly Today(ParseResult parsed)

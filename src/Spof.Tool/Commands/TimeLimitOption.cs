@@ -11,7 +11,8 @@ internal static class TimeLimitOption
     {
         var option = new Option<int?>("--time-limit")
         {
-            Description = "Seconds after which the work is given up, with exit code 130.",
+            HelpName = "seconds",
+            Description = "The timeout in seconds. A command that times out exits with code 130.",
         };
         option.Validators.Add(result =>
         {
@@ -23,7 +24,7 @@ internal static class TimeLimitOption
                 )
             )
             {
-                result.AddError($"--time-limit takes a positive number of seconds, at most {Longest}");
+                result.AddError($"--time-limit must be a number of seconds from 1 to {Longest}.");
             }
         });
         return option;

@@ -20,12 +20,12 @@ internal sealed record WantedLoss(string Id, string Name, string? Instances = nu
 
         if (target.Components.FirstOrDefault(c => c.Id == Id) is not { } component)
         {
-            return $"'{Name}' is a failure domain and is lost as a whole";
+            return $"'{Name}' is a failure domain and can only fail as a whole.";
         }
 
         if (component is { Kind: ComponentKind.ThirdParty } or { CanFail: false })
         {
-            return $"'{Name}' is only lost as a whole; write {Name}";
+            return $"'{Name}' can only fail as a whole. Write {Name}.";
         }
 
         // Of an autoscaled component only the lower bound is sure to run, and what stops is judged by it.
@@ -37,14 +37,14 @@ internal sealed record WantedLoss(string Id, string Name, string? Instances = nu
 
         if (most == 0)
         {
-            return $"'{Name}' has {Counted(component.Instances)}: none is there to lose";
+            return $"'{Name}' has {Counted(component.Instances)}, so no instance can fail.";
         }
 
         var range =
             most is null ? " or more"
             : most > 1 ? $" to {Name}={most}"
             : "";
-        return $"'{Name}' has {Counted(component.Instances)}; write {Name}=1{range}";
+        return $"'{Name}' has {Counted(component.Instances)}. Write {Name}=1{range}.";
     }
 
     /// <summary>The loss, where there is no problem with it.</summary>
@@ -58,7 +58,7 @@ internal sealed record WantedLoss(string Id, string Name, string? Instances = nu
         {
             { IsUnknown: true } => "an unknown number of instances",
             { IsExact: true } => instances.Min == 1 ? "1 instance" : $"{instances} instances",
-            { Min: { } sure } => $"{instances} instances, {sure} of them for sure",
+            { Min: { } sure } => $"{instances} instances, of which {sure} always run",
             _ => $"{instances} instances",
         };
 }

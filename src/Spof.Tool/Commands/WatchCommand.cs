@@ -18,7 +18,7 @@ internal static class WatchCommand
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var options = new ScanOptions();
-        var command = new Command("watch", "Scan after each save, and show only what has changed");
+        var command = new Command("watch", "Scan after each save and show what changed");
         options.AddTo(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
@@ -41,7 +41,7 @@ internal static class WatchCommand
                     new TextReport(stdout, before, options.Detail(parsed), options.Next(parsed, null), screen).Write();
                 }
 
-                await stderr.WriteLineAsync("spof: watching; Ctrl+C ends it");
+                await stderr.WriteLineAsync("spof: Watching for changes. Press Ctrl+C to exit.");
                 while (await saves.Reader.WaitToReadAsync(cancellationToken))
                 {
                     var time = Stopwatch.StartNew();

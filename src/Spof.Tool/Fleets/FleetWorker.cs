@@ -92,14 +92,14 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
                 [
                     await RunAsync(
                         ["git", "ls-remote", "--", repository.Source, "HEAD"],
-                        "git cannot reach it",
+                        "Git could not reach the repository",
                         log,
                         cancellationToken
                     ),
                 ]
             )
         : CanList(repository.Source) ? new RepositoryContent(repository.Source, cancellationToken).KeyOf(options)
-        : throw new UserError("it is no folder that can be read");
+        : throw new UserError("the source is not a readable folder");
 
     private static bool CanList(string folder)
     {
@@ -124,7 +124,7 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
             {
                 await RunAsync(
                     ["git", "clone", "--quiet", "--depth=1", "--", repository.Source, folder],
-                    "git cannot clone it",
+                    "Git could not clone the repository",
                     log,
                     cancellationToken
                 );
@@ -146,7 +146,7 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
                     "--nologo",
                     .. options,
                 ],
-                "its scan failed",
+                "the scan did not complete",
                 log,
                 cancellationToken
             );
@@ -188,7 +188,7 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
             cancellationToken.ThrowIfCancellationRequested();
             return process.ExitCode == 0
                 ? await answer
-                : throw new UserError($"{failure} (exit code {process.ExitCode}; its log says more)");
+                : throw new UserError($"{failure} (exit code {process.ExitCode}; see its log)");
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

@@ -18,7 +18,7 @@ internal static class FragmentSet
                 read.Length == 0 ? same.MinBy(f => f.Head.Error, StringComparer.Ordinal)!
                     : read.Skip(1).All(f => f.Lines.Span.SequenceEqual(read[0].Lines.Span)) ? read[0]
                     : throw new UserError(
-                        $"two different fragments are called '{same.Key}': name one of them with --changed, or give each repository a name of its own"
+                        $"Two different fragments are named '{same.Key}'. Pass one of them with --changed, or give each repository a unique name."
                     )
             );
         }
@@ -35,7 +35,7 @@ internal static class FragmentSet
         }
         catch (System.Text.Json.JsonException)
         {
-            return Fragment.OfFailure(stored.Head.Repository, stored.Head.Tool, "its fragment is broken");
+            return Fragment.OfFailure(stored.Head.Repository, stored.Head.Tool, "its fragment is corrupt");
         }
     }
 
@@ -43,7 +43,7 @@ internal static class FragmentSet
     {
         if (!Directory.Exists(path))
         {
-            return File.Exists(path) ? InFile(path, null) : throw new UserError($"'{path}' does not exist");
+            return File.Exists(path) ? InFile(path, null) : throw new UserError($"The path '{path}' does not exist.");
         }
 
         // The folder of a fleet says which repositories there are to be, also where a worker has died before it came to them.
@@ -52,7 +52,7 @@ internal static class FragmentSet
             ? names.SelectMany(name =>
                 File.Exists(work.FragmentOf(name))
                     ? InFile(work.FragmentOf(name), name)
-                    : [Failed(name, "no scan of it has ended")]
+                    : [Failed(name, "its scan has not finished")]
             )
             : Directory
                 .EnumerateFiles(path, "*" + FragmentFile.Extension)
@@ -86,11 +86,11 @@ internal static class FragmentSet
                     Failed(
                         name,
                         problem is InvalidDataException
-                            ? $"its fragment is broken. {problem.Message}"
+                            ? $"its fragment is corrupt. {problem.Message}"
                             : "its fragment cannot be opened"
                     ),
                 ]
-                : throw new UserError($"'{path}' is no fragment: {problem.Message}");
+                : throw new UserError($"'{path}' is not a fragment: {problem.Message}");
         }
     }
 

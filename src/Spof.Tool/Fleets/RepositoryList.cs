@@ -24,7 +24,7 @@ internal static class RepositoryList
     /// <exception cref="UserError">The file does not exist, or names none.</exception>
     public static List<ListedRepository> Read(string path)
     {
-        var lines = File.Exists(path) ? File.ReadAllLines(path) : throw new UserError($"--repos: '{path}' does not exist");
+        var lines = File.Exists(path) ? File.ReadAllLines(path) : throw new UserError($"--repos: '{path}' does not exist.");
         var (all, names) = (new List<ListedRepository>(), new HashSet<string>(StringComparer.OrdinalIgnoreCase));
         foreach (var (number, line) in lines.Index().Where(l => l.Item.Trim() is not ("" or ['#', ..])))
         {
@@ -48,20 +48,20 @@ internal static class RepositoryList
                     cells is [_, _, { Length: > 0 } written]
                     && !long.TryParse(written, NumberStyles.None, CultureInfo.InvariantCulture, out size)
                 )
-                    ? "a line is 'source', 'source,name' or 'source,name,size', with a whole number as the size"
+                    ? "a line must be 'source', 'source,name' or 'source,name,size', where size is a whole number"
                 : Uri.TryCreate(source, UriKind.Absolute, out var address)
                 && address is { Scheme: "http" or "https", UserInfo.Length: > 0 }
-                    ? "an address may hold no user, password or token, which others could read in the list of processes; give git a credential helper"
+                    ? "a URL must not contain a user, password or token, because the process list would show it; use a Git credential helper"
                 : !FragmentHead.IsRepositoryName(name)
-                    ? "the name may hold letters, digits, '.', '-', '_' and '/'; give one after a comma"
-                : !names.Add(name) ? $"another repository is called '{name}' too; give a name after a comma"
+                    ? "a name can contain only letters, digits, '.', '-', '_' and '/'; add a valid name after a comma"
+                : !names.Add(name) ? $"the name '{name}' is already used; add a unique name after a comma"
                 : null;
             all.Add(
                 problem is null ? new(name, source, Math.Clamp(size, 1, int.MaxValue)) : throw new SettingsException(at, problem)
             );
         }
 
-        return all.Count > 0 ? all : throw new UserError($"--repos: '{path}' names no repository");
+        return all.Count > 0 ? all : throw new UserError($"--repos: '{path}' does not list any repository.");
     }
 
     /// <summary>The last part of a path or an address.</summary>

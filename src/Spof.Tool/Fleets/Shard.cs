@@ -30,13 +30,15 @@ internal sealed record Shard(int Number, int Count)
         {
             null => (1, 1),
             "auto" when engine.Index is null => throw new UserError(
-                $"--shard auto: no engine says which shard this is; none of {string.Join(", ", Engines.Select(e => e.Index))} is set"
+                $"--shard auto: No scheduler was detected. None of these variables is set: {string.Join(", ", Engines.Select(e => e.Index))}."
             ),
             "auto" => (
                 Whole(variable(engine.Index)) - (Whole(engine.First) ?? Whole(variable(engine.First))) + 1,
                 count
                     ?? Whole(engine.Count is null ? null : variable(engine.Count))
-                    ?? throw new UserError($"--shard auto: {engine.Index} does not say how many shards there are; add --shards")
+                    ?? throw new UserError(
+                        $"--shard auto: The scheduler sets {engine.Index}, but not the number of shards. Add --shards."
+                    )
             ),
             _ => text.Split('/') is [var i, var n] ? (Whole(i), Whole(n) ?? 0) : (null, 0),
         };
@@ -44,8 +46,8 @@ internal sealed record Shard(int Number, int Count)
             ? new(number.Value, of)
             : throw new UserError(
                 text == "auto"
-                    ? $"--shard auto: {engine.Index} gives none of {of} shards"
-                    : $"--shard takes auto, or i/n with i from 1 to n and n at most {Most}, such as 2/8; --shards goes with auto"
+                    ? $"--shard auto: {engine.Index} is out of range for {of} shards."
+                    : $"--shard must be auto, or i/n with 1 <= i <= n <= {Most}, such as 2/8. Use --shards only with auto."
             );
     }
 

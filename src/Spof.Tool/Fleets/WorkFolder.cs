@@ -34,7 +34,7 @@ internal sealed class WorkFolder(string path)
     public string[]? Names() =>
         !File.Exists(NamesFile) ? null
         : File.ReadAllLines(NamesFile) is var names && Array.TrueForAll(names, FragmentHead.IsRepositoryName) ? names
-        : throw new UserError($"'{NamesFile}' is broken; 'spof fleet scan' writes it anew");
+        : throw new UserError($"'{NamesFile}' is corrupt. Run 'spof fleet scan' to recreate it.");
 
     /// <summary>Every worker writes the same.</summary>
     public void WriteNames(IEnumerable<string> names)

@@ -60,12 +60,12 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
                 : ByExtension(text);
         return string.IsNullOrWhiteSpace(target.Path)
                 ? throw new UserError(
-                    $"'-o {text}' names no file; write {target.Format.ToString().ToLowerInvariant()}=PATH, or - for stdout"
+                    $"'-o {text}' has no file name. Write {target.Format.ToString().ToLowerInvariant()}=PATH, or use - for stdout."
                 )
-            : Directory.Exists(target.Path) ? throw new UserError($"'{target.Path}' is a folder; name a file in it")
+            : Directory.Exists(target.Path) ? throw new UserError($"'{target.Path}' is a folder. Give a file name.")
             : target.Path != Stdout && !HasPlace(target.Path)
                 ? throw new UserError(
-                    $"the folder of '{target.Path}' does not exist; only folders below the current one are made"
+                    $"The folder of '{target.Path}' does not exist. spof creates folders only below the current folder."
                 )
             : target;
     }
@@ -87,7 +87,7 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
         var onStdout = targets.Count(t => t.Path == Stdout);
         if (onStdout + (format is null ? 0 : 1) > 1)
         {
-            throw new UserError("only one output can go to stdout; give the others a file");
+            throw new UserError("Only one output can go to stdout. Write the others to files.");
         }
 
         return targets.Contains(new(OutputFormat.Text, Stdout))
@@ -108,9 +108,9 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
             ".md" => new OutputTarget(OutputFormat.Md, text),
             ".csv" => new OutputTarget(OutputFormat.Csv, text),
             ".txt" => new OutputTarget(OutputFormat.Text, text),
-            _ when text.Length == 0 => throw new UserError("'-o' names no file"),
+            _ when text.Length == 0 => throw new UserError("'-o' has no file name."),
             var extension => throw new UserError(
-                $"cannot tell the format of '{text}' from '{extension}'; write FORMAT=PATH with one of {FormatNames}"
+                $"The extension '{extension}' of '{text}' is not a known format. Write FORMAT=PATH with one of: {FormatNames}."
             ),
         };
 }

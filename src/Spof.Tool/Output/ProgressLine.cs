@@ -78,5 +78,5 @@ internal sealed class ProgressLine(
     public void Dispose() => Clear();
 
     private static string TextOf(CodeProgress value) =>
-        $"reading C#: {value.Done} of {value.Total} projects{(value.Slowest is { } slowest ? $", still at {SafeText.MakeSafe(slowest)}" : "")}";
+        $"Reading C#: {value.Done} of {value.Total} projects{(value.Slowest is { } slowest ? $", waiting for {SafeText.MakeSafe(slowest)}" : "")}";
 }

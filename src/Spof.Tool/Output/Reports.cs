@@ -126,7 +126,7 @@ internal sealed class Reports : IDisposable
         if (judged.Length == 0 || (judged.Length > 1 && path == OutputTarget.Stdout))
         {
             _faults.Add(
-                $"an Open-PSA file holds one target, and {judged.Length} are judged{(judged.Length > 1 ? $": choose one with --target {string.Join(" or ", judged.Select(t => t.Id))}, or name a file" : "")}"
+                $"An Open-PSA file holds one target, but {judged.Length} were analyzed.{(judged.Length > 1 ? $" Select one with --target {string.Join(" or ", judged.Select(t => t.Id))}, or write to a file." : "")}"
             );
             return;
         }

@@ -14,7 +14,7 @@ internal static class RepositoryFile
     public static string Inside(string root, string path) =>
         Path.GetFullPath(path) is var full && new ScanRoot(root).Contains(full)
             ? full
-            : throw new UserError($"'{path}' leads out of '{root}'");
+            : throw new UserError($"'{path}' is outside the repository root '{root}'.");
 
     /// <summary>Empty for a file that is not there.</summary>
     /// <exception cref="UserError">It leads out of the root, or is not in UTF-8.</exception>
@@ -32,7 +32,7 @@ internal static class RepositoryFile
         }
         catch (DecoderFallbackException)
         {
-            throw new UserError($"'{path}' is not in UTF-8, and is left as it is");
+            throw new UserError($"'{path}' is not UTF-8 encoded and was not changed.");
         }
     }
 

@@ -28,7 +28,7 @@ internal static partial class RiskEdits
                 };
         return start is null
             ? throw new UserError(
-                $"{finding.Place?.At} takes no comment that accepts it; leave out --where{(finding.TargetId is null ? ", or write [AcceptSpof] there" : "")}"
+                $"{finding.Place?.At} does not support an inline acceptance. Omit --where{(finding.TargetId is null ? ", or add [AcceptSpof] there" : "")}."
             )
             : $"{start} spof:accept {finding.RuleId} until={taken.Until} owner={Word(taken.Owner!)}{(taken.Ticket is null ? "" : " ticket=" + Word(taken.Ticket))} -- {SafeText.MakeSafe(taken.Reason!, 1000)}";
 
@@ -44,7 +44,7 @@ internal static partial class RiskEdits
         return
             LastDay().Match(text, Math.Min(start, text.Length)).Groups["day"] is var day && day.Value == $"{acceptance.Until:O}"
             ? $"{text[..day.Index]}{until:O}{text[(day.Index + day.Length)..]}"
-            : throw new UserError($"the last day does not stand at {acceptance.At}; change it where it does");
+            : throw new UserError($"The expiry date was not found at {acceptance.At}. Change it by hand.");
     }
 
     /// <summary>The text without the acceptance that begins at a line; null where that line holds something else too.</summary>

@@ -52,13 +52,13 @@ internal static class RisksReader
         {
             throw new SettingsException(
                 node["finding"]!.At,
-                $"'finding' is no fingerprint; {LeastFingerprint} or more hex digits are expected"
+                $"'finding' must be a fingerprint of {LeastFingerprint} or more hex digits"
             );
         }
 
         if (entry.Finding is null && (entry.Rule is null || entry.Node is null))
         {
-            throw new SettingsException(node.At, "'finding', or 'rule' and 'node', is missing");
+            throw new SettingsException(node.At, "an entry needs either 'finding', or 'rule' and 'node'");
         }
 
         return entry.Rule is { } rule && RuleBook.Find(rule) is null

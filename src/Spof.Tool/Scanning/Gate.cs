@@ -29,7 +29,7 @@ internal static class Gate
             var isUnread = asked is null && assessment.System.Targets.IsEmpty && assessment.Basis == AnswerBasis.TooLittle;
             return !isUnread ? new GateResult(ExitCode.Nothing, reason)
                 : failOn == FindingLevel.None ? new GateResult(ExitCode.Passed, "passed (fail-on none)")
-                : new GateResult(ExitCode.Incomplete, "not judged: nothing that deploys the system was read");
+                : new GateResult(ExitCode.Incomplete, "inconclusive: no deployment file was read");
         }
 
         if (failOn == FindingLevel.None)
@@ -42,7 +42,7 @@ internal static class Gate
         {
             return new GateResult(
                 ExitCode.Incomplete,
-                $"{coverage.InputsNotRead} {(coverage.InputsNotRead == 1 ? "input was" : "inputs were")} not wholly read (--strict; listed with -v d)"
+                $"{coverage.InputsNotRead} {(coverage.InputsNotRead == 1 ? "input was" : "inputs were")} not fully read (--strict; use -v d for the list)"
             );
         }
 
@@ -51,7 +51,7 @@ internal static class Gate
         {
             return new GateResult(
                 ExitCode.Incomplete,
-                $"{(wrong == 1 ? "1 statement does" : $"{wrong} statements do")} not apply (--strict)"
+                $"{(wrong == 1 ? "1 setting does" : $"{wrong} settings do")} not apply (--strict)"
             );
         }
 
@@ -59,7 +59,7 @@ internal static class Gate
         {
             return new GateResult(
                 ExitCode.Incomplete,
-                $"not judged: {local.StandsInFor} is not read (--target takes the {(local.Kind == TargetKind.Aspire ? "app host" : "Compose files")} for production)"
+                $"inconclusive: {local.StandsInFor} was not read (use --target to treat the {(local.Kind == TargetKind.Aspire ? "AppHost" : "Compose files")} as production)"
             );
         }
 
@@ -67,7 +67,7 @@ internal static class Gate
         {
             return new GateResult(
                 ExitCode.Incomplete,
-                $"not judged, {Math.Floor((coverage.Share ?? 0) * 100):0} % known (gate.coverage: {assessment.LeastCoverage:0.#} %)"
+                $"inconclusive: coverage {Math.Floor((coverage.Share ?? 0) * 100):0}% is below {assessment.LeastCoverage:0.#}% (gate.coverage)"
             );
         }
 
@@ -75,7 +75,7 @@ internal static class Gate
         {
             return new GateResult(
                 ExitCode.Incomplete,
-                $"not judged: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read"
+                $"inconclusive: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read"
             );
         }
 
@@ -83,7 +83,7 @@ internal static class Gate
         {
             return new GateResult(
                 ExitCode.Incomplete,
-                $"not judged: '{SafeText.MakeSafe(dangling.Text)}' no longer runs, and is still needed"
+                $"inconclusive: '{SafeText.MakeSafe(dangling.Text)}' is no longer deployed but is still required"
             );
         }
 
@@ -110,23 +110,20 @@ internal static class Gate
             .. missed > 0
                 ? new[]
                 {
-                    $"{missed} {(missed == 1 ? "entry point misses its availability target" : "entry points miss their availability targets")} (gate.budget)",
+                    $"{missed} {(missed == 1 ? "entry point misses its SLO" : "entry points miss their SLOs")} (gate.budget)",
                 }
                 : [],
         ];
-        var alone = assessment.Basis == AnswerBasis.CodeAlone ? ", on the code alone: nothing here deploys it" : "";
+        var alone = assessment.Basis == AnswerBasis.CodeAlone ? ", code only: no deployment files were found" : "";
         var failed = assessment.System.Gaps.FirstOrDefault(g =>
             g is { IsError: true, Subject: GapSubject.Rendering } && assessment.LeastCoverage > 0
         );
         return reasons.Length > 0 ? new GateResult(ExitCode.Gate, string.Join("; ", reasons) + alone)
             : failed is not null
-                ? new GateResult(
-                    ExitCode.Incomplete,
-                    $"not judged: a part of what {failed.Deploys} deploys could not be rendered"
-                )
+                ? new GateResult(ExitCode.Incomplete, $"inconclusive: some {failed.Deploys} files could not be rendered")
             : new GateResult(
                 ExitCode.Passed,
-                $"passed (fail-on {level}){(isNew.Length > 0 ? " beside the baseline" : "")}{alone}"
+                $"passed (fail-on {level}){(isNew.Length > 0 ? " compared with the baseline" : "")}{alone}"
             );
 
         static string Counted(int n, string word) => n == 1 ? $"1 {word}" : $"{n} {word}s";

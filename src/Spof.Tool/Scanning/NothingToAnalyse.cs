@@ -11,18 +11,18 @@ internal sealed class NothingToAnalyse(string reason) : Exception(reason)
     {
         if (asked is not null && system.Projects.IsEmpty)
         {
-            return $"nothing to analyse: no C# project of '{asked}' could be read (spof doctor says why)";
+            return $"Nothing to analyze: no C# project of '{asked}' could be read. Run 'spof doctor' for the reason.";
         }
 
         if (system is { Projects.IsEmpty: true, Targets.IsEmpty: true })
         {
             return system.Gaps.IsEmpty
-                ? "nothing to analyse: no C# project and no manifest was found"
-                : $"nothing to analyse: nothing of what was found could be read (spof doctor lists it: {system.Gaps.Length})";
+                ? "Nothing to analyze: no C# project and no manifest was found."
+                : $"Nothing to analyze: no input could be read. Run 'spof doctor' to list the problems ({system.Gaps.Length}).";
         }
 
         return judged.Count > 0 && judged.All(t => t.EntryPoints.IsEmpty)
-            ? "no entry point found, nothing was judged; name one under 'entryPoints' in spof.yml"
+            ? "Nothing to analyze: no entry point was found. Add one under 'entryPoints' in spof.yml."
             : null;
     }
 
@@ -31,9 +31,9 @@ internal sealed class NothingToAnalyse(string reason) : Exception(reason)
     public static string? BecauseNothingRuns(SystemModel system, IReadOnlyCollection<DeploymentTarget> judged, string? asked) =>
         Because(system, judged, asked)
         ?? (
-            system.Targets.IsEmpty ? "nothing to analyse: no manifest was found that shows what runs, and how often"
+            system.Targets.IsEmpty ? "Nothing to analyze: no manifest describes the services and their replicas."
             : judged.Count == 0 && system.Targets.All(t => t.Role != TargetRole.Judged)
-                ? "nothing to analyse: all that runs here is for tests, examples or development; --target names one of them"
+                ? "Nothing to analyze: all targets are for tests, examples or development. Select one with --target."
             : null
         );
 }

@@ -44,7 +44,7 @@ internal static class Scan
         var declared = await manifests;
         if (declared.UnusedStatements is [var unused, ..])
         {
-            throw new UserError($"no template or app host in the scanned files takes '{unused}'");
+            throw new UserError($"No template or AppHost in the scanned files uses '{unused}'.");
         }
 
         RefuseUnknownEnvironment(request, code, declared);
@@ -62,7 +62,7 @@ internal static class Scan
         var system = systemOf(linked);
         return request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Judged)
             ? throw new UserError(
-                $"there is no target '{target}'; found: {string.Join(", ", system.Targets.Select(t => t.Id).Concat(system.Variants.Select(v => v.Id)))}"
+                $"The target '{target}' does not exist. Found: {string.Join(", ", system.Targets.Select(t => t.Id).Concat(system.Variants.Select(v => v.Id)))}"
             )
             : linked;
     }
@@ -91,7 +91,7 @@ internal static class Scan
         )
         {
             throw new UserError(
-                $"nothing in the scanned files is named after the environment '{asked}'; found: {string.Join(", ", found)}"
+                $"The environment '{asked}' does not appear in the scanned files. Found: {string.Join(", ", found)}"
             );
         }
     }

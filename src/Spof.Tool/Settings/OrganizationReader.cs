@@ -12,7 +12,7 @@ internal static class OrganizationReader
         var root = ReadOne(path, text);
         CheckKeys(root, "the file", "version", "system", "repositories", "joins");
         return root?["version"] is { Integer: not 1 } version
-            ? throw new SettingsException(version.At, "this version of the tool reads 'version: 1'")
+            ? throw new SettingsException(version.At, "this version of spof supports only 'version: 1'")
             : new()
             {
                 System = OptionalText(root, "system"),

@@ -78,7 +78,11 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
 
         RepositoryFile.Write(request.Root, settings, SettingsTemplate.WithBaseline(RepositoryFile.Read(request.Root, settings)));
         BaselineCommand.Write(RepositoryFile.Inside(request.Root, file), Baseline.FromAssessment(assessment));
-        return new(SetupAction.Wrote, RepositoryFile.Shown(file), "Added to spof.yml. Only new findings now fail a scan.");
+        return new(
+            SetupAction.Wrote,
+            RepositoryFile.Shown(file),
+            "Set as gate.baseline in spof.yml. Only new findings fail a scan."
+        );
     }
 
     /// <summary>Adds this version of the tool to the local tool manifest, which is created if needed.</summary>

@@ -22,7 +22,7 @@ internal static class SettingsFile
     public static string? Locate(string? named, string folder, string root) =>
         named is null ? Find(Names, folder, root)
         : File.Exists(named) ? Path.GetFullPath(named)
-        : throw new UserError($"the configuration file '{named}' does not exist");
+        : throw new UserError($"The configuration file '{named}' does not exist.");
 
     /// <summary>The first of these files in the folder, or in the nearest parent up to the root; null where there is none.</summary>
     public static string? Find(IReadOnlyCollection<string> names, string folder, string root)
@@ -62,7 +62,7 @@ internal static class SettingsFile
             if (!new ScanRoot(root).Contains(file))
             {
                 throw new UserError(
-                    $"'{file}' is a link that leads out of '{root}' and is not followed; put the file there, or name another one with --config"
+                    $"'{file}' is a symbolic link to a file outside '{root}'. Move the file into the repository, or use --config."
                 );
             }
 

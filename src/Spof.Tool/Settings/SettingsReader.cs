@@ -18,7 +18,7 @@ internal static class SettingsReader
         CheckKeys(root, "the file", "version", "system", "owner", "inputs", "entryPoints", "nodes", "links", "rules", "gate");
         if (root["version"] is { } version && version.Integer != 1)
         {
-            throw new SettingsException(version.At, "this version of the tool reads 'version: 1'");
+            throw new SettingsException(version.At, "this version of spof supports only 'version: 1'");
         }
 
         var inputs = Mapping(root, "inputs", "environment", "manifests");
@@ -53,7 +53,7 @@ internal static class SettingsReader
         return settings.BudgetGate && settings.EntryPoints.All(e => (e.Target ?? e.ReadTarget ?? e.WriteTarget) is null)
             ? throw new SettingsException(
                 gate!["budget"]!.At,
-                "no entry point has a 'target' that its downtime could be held against"
+                "'budget' requires an SLO; set 'target' on at least one entry point"
             )
             : settings;
     }
@@ -148,9 +148,9 @@ internal static class SettingsReader
         }
 
         var max = (decimal?)Number(node, "max", 0, Most)
-            ?? throw new SettingsException(node.At, "'max' is missing: what one instance can take");
+            ?? throw new SettingsException(node.At, "'max' is missing; set it to the capacity of one instance");
         var load = (decimal?)Number(node, "load", 0, Most)
-            ?? throw new SettingsException(node.At, "'load' is missing: the load at peak of all instances together");
+            ?? throw new SettingsException(node.At, "'load' is missing; set it to the total peak load of all instances");
         return new Capacity
         {
             Source = LoadSource.Declared,
@@ -193,7 +193,7 @@ internal static class SettingsReader
         {
             null or { IsNull: true } => [],
             YamlMapping => [.. node.Entries.Select(Rule)],
-            _ => throw Wrong(node, "rules", "a mapping from a rule id, or a family such as 'SPOF70*', to 'level'"),
+            _ => throw Wrong(node, "rules", "a mapping from a rule ID, or a pattern such as 'SPOF70*', to 'level'"),
         };
 
     private static RuleSetting Rule(YamlEntry entry)

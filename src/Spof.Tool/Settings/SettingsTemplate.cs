@@ -26,8 +26,12 @@ internal static class SettingsTemplate
                 $"#   - {{ from: {Quoted(u.From)}, to: {Quoted(u.Candidates.FirstOrDefault() ?? "host:" + u.Text)}, strength: hard }}\n"
             );
         return $"# yaml-language-server: $schema={RuleBook.Home}/raw/HEAD/schema/spof.schema.json\nversion: 1\n"
-            + Section("What must not stop. Tier 0 is critical, and below tier 1 nothing is an error.", "entryPoints", entryPoints)
-            + Section("Addresses that lead to nothing that was read.", "links", unlinked)
+            + Section(
+                "Entry points found by the scan. Tier 0 is critical. Tiers 2 and 3 never cause errors.",
+                "entryPoints",
+                entryPoints
+            )
+            + Section("Unresolved addresses. Check each 'to' before you uncomment it.", "links", unlinked)
             + "\ngate:\n  failOn: error\n";
     }
 
@@ -44,7 +48,7 @@ internal static class SettingsTemplate
                 first.KeyAt.Line,
                 Entry
             ),
-            { Key: "gate" } => throw new UserError($"add '{Entry}' to the 'gate' of spof.yml, and run 'spof baseline create'"),
+            { Key: "gate" } => throw new UserError($"Add '{Entry}' under 'gate' in spof.yml, then run 'spof baseline create'."),
             _ => LineEdits.Append(text, $"gate:\n  {Entry}\n"),
         };
     }

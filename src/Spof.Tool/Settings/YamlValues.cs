@@ -13,7 +13,8 @@ internal static class YamlValues
     {
         var file = YamlReader.Read(path, text);
         return file.Errors.Count > 0 ? throw new SettingsException(file.Errors[0].At, file.Errors[0].Message)
-            : file.Documents.Count > 1 ? throw new SettingsException(file.Documents[1].At, "one document is expected")
+            : file.Documents.Count > 1
+                ? throw new SettingsException(file.Documents[1].At, "the file must contain only one YAML document")
             : file.Documents.Count == 0 || file.Documents[0].IsNull ? null
             : file.Documents[0];
     }
@@ -51,7 +52,7 @@ internal static class YamlValues
             {
                 throw new SettingsException(
                     entry.KeyAt,
-                    $"unknown key '{entry.Key}'{Suggestion(entry.Key, known) ?? $"; known are {string.Join(", ", known)}"}"
+                    $"unknown key '{entry.Key}'{Suggestion(entry.Key, known) ?? $"; valid keys: {string.Join(", ", known)}"}"
                 );
             }
         }
@@ -82,7 +83,7 @@ internal static class YamlValues
     /// <summary>One text, or a list of them.</summary>
     public static ImmutableArray<string> Texts(YamlNode? parent, string key)
     {
-        const string Expected = "a text or a list of texts";
+        const string Expected = "a string or a list of strings";
         return parent?[key] switch
         {
             null or { IsNull: true } => [],
@@ -93,7 +94,7 @@ internal static class YamlValues
     }
 
     public static string? OptionalText(YamlNode? parent, string key) =>
-        parent?[key] is var node && node is null or YamlScalar ? node?.Text : throw Wrong(node, key, "a text");
+        parent?[key] is var node && node is null or YamlScalar ? node?.Text : throw Wrong(node, key, "a string");
 
     public static string Required(YamlNode node, string key) =>
         OptionalText(node, key) is { Length: > 0 } text
@@ -133,7 +134,7 @@ internal static class YamlValues
             && double.TryParse(text[..^1], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count)
             && count is > 0 and < 10_000
             ? unit * count
-            : throw Wrong(node, key, "a time such as 90s, 30m, 4h or 2d");
+            : throw Wrong(node, key, "a duration such as 90s, 30m, 4h or 2d");
     }
 
     public static int? Integer(YamlNode? parent, string key, int min, int max) =>

@@ -255,7 +255,7 @@ public sealed class DiffTests : IDisposable
 
         var (code, text, error) = await _shop.ScanAsync(compared);
 
-        Assert.Equal((4, "gate: not judged: 'orders-db' no longer runs, and is still needed\n"), (code, error));
+        Assert.Equal((4, "gate: inconclusive: 'orders-db' is no longer deployed but is still required\n"), (code, error));
         Assert.Contains("still needed at deploy/app.yaml:", text, StringComparison.Ordinal);
     }
 
@@ -296,7 +296,11 @@ public sealed class DiffTests : IDisposable
         await Programs.CommitAsync(_shop.Folder);
         _shop.Write(App, WithoutDatabase(manifest));
 
-        Assert.Contains("'orders-db' no longer runs", (await _shop.ScanAsync("--since", "HEAD")).Error, StringComparison.Ordinal);
+        Assert.Contains(
+            "'orders-db' is no longer deployed",
+            (await _shop.ScanAsync("--since", "HEAD")).Error,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -332,7 +336,7 @@ public sealed class DiffTests : IDisposable
         await _shop.AskAsync("baseline", "create");
         _shop.Write("spof.yml", "gate: { baseline: .spof/baseline.json }");
         var (code, text, error) = await _shop.ScanAsync();
-        Assert.Equal((0, "gate: passed (fail-on error) beside the baseline\n"), (code, error));
+        Assert.Equal((0, "gate: passed (fail-on error) compared with the baseline\n"), (code, error));
         Assert.Contains("= orders-db", text, StringComparison.Ordinal);
         Assert.Equal(1, (await _shop.ScanAsync("--ignore-baseline")).Code);
 
@@ -376,6 +380,6 @@ public sealed class DiffTests : IDisposable
         _shop.Write("spof.yml", "gate: { baseline: ../elsewhere.json }");
         var (code, _, error) = await _shop.AskAsync("baseline", "create");
         Assert.Equal(2, code);
-        Assert.Contains("leads out of", error, StringComparison.Ordinal);
+        Assert.Contains("is outside the repository root", error, StringComparison.Ordinal);
     }
 }

@@ -13,7 +13,7 @@ public sealed class WatchTests
         try
         {
             await UntilAsync(spof.StandardOutput, "orders-db");
-            await UntilAsync(spof.StandardError, "watching");
+            await UntilAsync(spof.StandardError, "Watching for changes");
 
             Save(Shop.Manifest + "\n---\nkind: [");
             await UntilAsync(spof.StandardError, "deploy/app.yaml:");

@@ -43,7 +43,7 @@ public sealed class AdviseTests : IDisposable
     {
         var (code, _, error) = await RunAsync("fail", "orders-db", "--with-fix", "standby:orders");
         Assert.Equal(2, code);
-        Assert.Contains("'standby:orders'; for what is lost there is standby:orders-db", error, StringComparison.Ordinal);
+        Assert.Contains("'standby:orders'. Fixes for the failed components: standby:orders-db", error, StringComparison.Ordinal);
     }
 
     [Fact]

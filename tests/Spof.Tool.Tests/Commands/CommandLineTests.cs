@@ -28,10 +28,10 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Theory]
-    [InlineData("'--exacct' is no option of 'spof scan'; did you mean '--exact'?", "scan", "--exacct")]
-    [InlineData("'--expet' is no option of 'spof fail'; did you mean '--expect'?", "fail", "db", "--expet")]
-    [InlineData("'skan' is no command; did you mean 'scan'?", "skan")]
-    [InlineData("'/' is no command; to scan it: spof scan /", "/")]
+    [InlineData("'--exacct' is not an option of 'spof scan'. Did you mean '--exact'?", "scan", "--exacct")]
+    [InlineData("'--expet' is not an option of 'spof fail'. Did you mean '--expect'?", "fail", "db", "--expet")]
+    [InlineData("'skan' is not a command. Did you mean 'scan'?", "skan")]
+    [InlineData("'/' is not a command. To scan it, run: spof scan /", "/")]
     public async Task What_does_not_exist_is_called_so_with_what_may_be_meant(string message, params string[] args) =>
         Assert.StartsWith($"spof: {message}\n", (await Shop.RunAsync(args)).Error, StringComparison.Ordinal);
 
@@ -53,6 +53,7 @@ public sealed class CommandLineTests : IDisposable
     [InlineData("config")]
     [InlineData("completions")]
     [InlineData("mcp")]
+    [InlineData("rules")]
     public async Task Help_fits_a_hundred_columns_and_has_examples_and_exit_codes(string command)
     {
         var (code, text, _) = await Shop.RunAsync(command, "--help");
@@ -64,6 +65,27 @@ public sealed class CommandLineTests : IDisposable
             StringComparison.Ordinal
         );
         Assert.Contains("\n  130  ", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_help_lists_every_command_once_with_the_everyday_ones_first()
+    {
+        var (code, text, _) = await Shop.RunAsync("--help");
+        var lines = text.Split('\n');
+        var listed = lines
+            .TakeWhile(line => line != "Examples:")
+            .Where(line => line.StartsWith("  ", StringComparison.Ordinal))
+            .Select(line => line.Split(' ')[2])
+            .ToArray();
+
+        Assert.Equal(0, code);
+        Assert.Equal(
+            CommandLine.Create(TextWriter.Null, TextWriter.Null).Subcommands.Select(c => c.Name).Order(),
+            listed.Order()
+        );
+        Assert.Contains("Everyday commands:\n  scan ", text, StringComparison.Ordinal);
+        Assert.Equal(["scan", "fail", "explain"], listed[..3]);
+        Assert.All(lines, line => Assert.True(line.Length <= 100, line));
     }
 
     [Fact]
@@ -79,7 +101,7 @@ public sealed class CommandLineTests : IDisposable
     {
         var (code, _, error) = await Shop.RunAsync("scan", _folder);
         Assert.Equal(3, code);
-        Assert.Contains("nothing to analyse", error, StringComparison.Ordinal);
+        Assert.Contains("Nothing to analyze", error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -126,7 +148,7 @@ public sealed class CommandLineTests : IDisposable
 
         Assert.Equal(2, code);
         Assert.StartsWith(
-            "spof: internal error: InvalidOperationException: the pen broke; please report it. Run with -v diagnostic for the stack trace",
+            "spof: internal error (InvalidOperationException: the pen broke). Please report it with the stack trace from -v diagnostic.",
             error.ToString(),
             StringComparison.Ordinal
         );

@@ -24,11 +24,11 @@ public sealed class DoctorTests : IDisposable
         Assert.Equal(
             """
             OK     C#          1 project from source, 1 file
-            OK     packages    all at hand
+            OK     packages    all resolved
             OK     manifests   kubernetes 1
-            OK     target      k8s: 1 entry point, 2 components
-            OK     endpoints   1 of 1 linked
-            WARN   deployment  1 project that no manifest runs
+            OK     target      k8s: 1 service, 1 other component
+            OK     endpoints   1 of 1 resolved
+            WARN   deployment  1 project not deployed by any manifest
                    - Billing (code:Billing): no workload of this target runs the project (src/Billing.csproj:1)
 
             """,
@@ -60,7 +60,7 @@ public sealed class DoctorTests : IDisposable
             StringComparison.Ordinal
         );
         Assert.Contains($"- Acme.Gone\n       fix  spof scan {_shop.Folder} --restore\n", text, StringComparison.Ordinal);
-        Assert.Contains("broken inputs  1, not or not wholly read\n       - deploy/broken.yaml:", text, StringComparison.Ordinal);
+        Assert.Contains("broken inputs  1 could not be fully read\n       - deploy/broken.yaml:", text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -72,11 +72,11 @@ public sealed class DoctorTests : IDisposable
         _shop.Write("chart/templates/all.yaml", "{{ required \"a licence\" .Values.licence }}");
         var (_, text, _) = await DoctorAsync();
         Assert.Contains(
-            "Elastic Beanstalk deploys the system or a part of it, and 2 files are not read\n       - infra:1: not read by this version: Elastic Beanstalk (2 files)\n       fix  state what it runs",
+            "Elastic Beanstalk deploys all or part of the system. 2 files were not read.\n       - infra:1: not read by this version: Elastic Beanstalk (2 files)\n       fix  Describe its components",
             text,
             StringComparison.Ordinal
         );
-        Assert.Contains("fix  give a chart the values that it lacks with --values", text, StringComparison.Ordinal);
+        Assert.Contains("fix  Pass the missing chart values with --values", text, StringComparison.Ordinal);
         Assert.DoesNotContain("other inputs", text, StringComparison.Ordinal);
     }
 
@@ -86,7 +86,7 @@ public sealed class DoctorTests : IDisposable
         _shop.Write("deploy/app.yaml", "a: 1");
         var (code, text, _) = await DoctorAsync();
         Assert.Equal(0, code);
-        Assert.Contains("ERROR  manifests  none was found", text, StringComparison.Ordinal);
+        Assert.Contains("ERROR  manifests  None was found", text, StringComparison.Ordinal);
         Assert.Equal(2, (await Shop.RunAsync("doctor", "--path", _shop.Path("nowhere"))).Code);
     }
 
@@ -98,15 +98,87 @@ public sealed class DoctorTests : IDisposable
         var (_, text, _) = await Shop.RunAsync("doctor", "--path", sample);
 
         Assert.Contains("What is not known: spof doctor", screen, StringComparison.Ordinal);
-        Assert.Contains("- whether 'orders POST /orders' needs 'shop-queue': a handler reports", text, StringComparison.Ordinal);
+        Assert.Contains("- orders may need shop-queue: a handler reports", text, StringComparison.Ordinal);
 
         _shop.Write("stated.yml", "version: 1\nlinks:\n  - { from: \"code:Orders\", to: shop-queue, strength: hard }\n");
         Assert.DoesNotContain(
-            "whether",
+            "may need",
             (await Shop.RunAsync("doctor", "--path", sample, "--config", _shop.Path("stated.yml"))).Out,
             StringComparison.Ordinal
         );
     }
+
+    [Fact]
+    public async Task The_printed_YAML_resolves_an_unknown_replica_count_once_it_is_filled_in()
+    {
+        _shop.Write(
+            "deploy/app.yaml",
+            Shop.Manifest.Replace("postgres://orders-db/", "postgres://10.20.4.17/", StringComparison.Ordinal)
+        );
+        var (_, before, _) = await DoctorAsync();
+        Assert.Contains("- Replica count of 10.20.4.17 is unknown", before, StringComparison.Ordinal);
+        Assert.Contains("fix  Set nodes[].replicas", before, StringComparison.Ordinal);
+
+        _shop.Write("spof.yml", GetYaml(before));
+        Assert.Equal(2, (await DoctorAsync()).Code);
+
+        _shop.Write("spof.yml", FillIn(GetYaml(before)));
+        var (code, after, _) = await DoctorAsync();
+        Assert.Equal(0, code);
+        Assert.DoesNotContain("WARN   values", after, StringComparison.Ordinal);
+        Assert.DoesNotContain("WARN   target", after, StringComparison.Ordinal);
+        Assert.DoesNotContain("spof.yml", after, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_printed_YAML_names_the_service_of_a_route_and_resolves_its_dependency()
+    {
+        string[] doctor = ["doctor", Repository.Sample("ResilientShop")];
+        var yaml = GetYaml((await Shop.RunAsync(doctor)).Out);
+        Assert.Contains("strength: <hard|soft|none>", yaml, StringComparison.Ordinal);
+        Assert.DoesNotContain("POST", yaml, StringComparison.Ordinal);
+
+        _shop.Write("stated.yml", FillIn(yaml));
+        var (code, after, _) = await Shop.RunAsync([.. doctor, "--config", _shop.Path("stated.yml")]);
+        Assert.Equal(0, code);
+        Assert.DoesNotContain("may need", after, StringComparison.Ordinal);
+        Assert.DoesNotContain("WARN   settings", after, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_printed_YAML_links_an_unresolved_address()
+    {
+        _shop.Write(
+            "deploy/app.yaml",
+            Shop.Manifest.Replace("postgres://orders-db/", "postgres://sales/", StringComparison.Ordinal)
+        );
+        var (_, before, _) = await DoctorAsync();
+        Assert.Contains("WARN   endpoints  1 unresolved", before, StringComparison.Ordinal);
+        Assert.Equal(
+            GetYaml(before),
+            JsonElement.Parse((await DoctorAsync("--format", "json")).Out).GetProperty("yaml").GetString()
+        );
+
+        _shop.Write("spof.yml", FillIn(GetYaml(before)));
+        Assert.Contains("OK     endpoints", (await DoctorAsync()).Out, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("always", true)]
+    [InlineData("never", false)]
+    public async Task The_state_is_colored_on_request(string color, bool isColored) =>
+        Assert.Equal(isColored, (await DoctorAsync("--color", color)).Out.Contains("\e[32mOK\e[0m", StringComparison.Ordinal));
+
+    /// <summary>The YAML is the last paragraph of the output.</summary>
+    private static string GetYaml(string output) => output.Split("\n\n")[^1];
+
+    private static string FillIn(string yaml) =>
+        yaml.Replace("<count>", "2", StringComparison.Ordinal)
+            .Replace("<automatic|manual|none>", "automatic", StringComparison.Ordinal)
+            .Replace("<hard|soft|none>", "hard", StringComparison.Ordinal)
+            .Replace("<hard|soft>", "hard", StringComparison.Ordinal)
+            .Replace("<caller>", "web", StringComparison.Ordinal)
+            .Replace("<component|host:NAME>", "orders-db", StringComparison.Ordinal);
 
     [Fact]
     public async Task Programs_get_the_same_checks()

@@ -132,8 +132,8 @@ public sealed class FailTests : IDisposable
     [Theory]
     [InlineData("webb=1", "No component is named 'webb'; did you mean 'k8s:shop/Deployment/web'?")]
     [InlineData("webb=x", "No component is named 'webb'; did you mean 'k8s:shop/Deployment/web'?")]
-    [InlineData("web=0", "'web' has 1 instance; write web=1\n")]
-    [InlineData("domain:zone/eu-west-1a=1", "'domain:zone/eu-west-1a' is a failure domain and is lost as a whole")]
+    [InlineData("web=0", "'web' has 1 instance. Write web=1.\n")]
+    [InlineData("domain:zone/eu-west-1a=1", "'domain:zone/eu-west-1a' is a failure domain and can only fail as a whole")]
     public async Task Instances_are_a_whole_number_of_a_component(string lost, string message)
     {
         _shop.Write(
@@ -160,7 +160,7 @@ public sealed class FailTests : IDisposable
     public async Task More_or_fewer_instances_than_there_are_bring_the_range(string lost)
     {
         _shop.Write("spof.yml", """nodes: [{ match: "k8s:shop/Deployment/web", replicas: 3 }]""");
-        Assert.Equal((2, "", "spof: 'web' has 3 instances; write web=1 to web=3\n"), await FailAsync(lost));
+        Assert.Equal((2, "", "spof: 'web' has 3 instances. Write web=1 to web=3.\n"), await FailAsync(lost));
     }
 
     [Fact]
@@ -176,7 +176,7 @@ public sealed class FailTests : IDisposable
             """
         );
         Assert.Equal(
-            "spof: 'web' has 2 to 10 instances, 2 of them for sure; write web=1 to web=2\n",
+            "spof: 'web' has 2 to 10 instances, of which 2 always run. Write web=1 to web=2.\n",
             (await FailAsync("web=5")).Error
         );
         Assert.Equal(0, (await FailAsync("web=2")).Code);
@@ -190,7 +190,7 @@ public sealed class FailTests : IDisposable
             Shop.Manifest.Replace("postgres://orders-db/orders", "https://api.stripe.com/v1", StringComparison.Ordinal)
         );
         Assert.Equal(
-            "spof: 'api.stripe.com' is only lost as a whole; write api.stripe.com\n",
+            "spof: 'api.stripe.com' can only fail as a whole. Write api.stripe.com.\n",
             (await FailAsync("api.stripe.com=1")).Error
         );
         Assert.Equal(0, (await FailAsync("api.stripe.com")).Code);
@@ -213,7 +213,7 @@ public sealed class FailTests : IDisposable
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "'web' has 2 instances; write web=1 to web=2",
+            "'web' has 2 instances. Write web=1 to web=2",
             (await FailAsync("web=3", "--with-fix", "replica:web")).Error,
             StringComparison.Ordinal
         );
@@ -225,12 +225,12 @@ public sealed class FailTests : IDisposable
         _shop.Write("spof.yml", """nodes: [{ match: "k8s:shop/Deployment/web", replicas: 3 }]""");
         _shop.Write("compose.yaml", "name: dev\nservices: { web: { image: \"acme/web:1\", ports: [\"80:80\"] } }");
         var (code, text, error) = await FailAsync("web=2");
-        Assert.Equal((0, "spof: Skipped compose:dev: 'web' has 1 instance; write web=1\n"), (code, error));
+        Assert.Equal((0, "spof: Skipped compose:dev: 'web' has 1 instance. Write web=1.\n"), (code, error));
         Assert.Contains("Gone: 2 of 3 instances of web", text, StringComparison.Ordinal);
         Assert.DoesNotContain("compose:dev", text, StringComparison.Ordinal);
 
         _shop.Write("spof.yml", """nodes: [{ match: "compose:dev/web", replicas: 3 }]""");
-        Assert.Equal((2, "", "spof: 'web' has 1 instance; write web=1\n"), await FailAsync("web=2", "--expect", "survive"));
+        Assert.Equal((2, "", "spof: 'web' has 1 instance. Write web=1.\n"), await FailAsync("web=2", "--expect", "survive"));
     }
 
     [Theory]
@@ -292,7 +292,7 @@ public sealed class FailTests : IDisposable
         _shop.Write("other.json", "[]");
         var (code, _, error) = await Shop.RunAsync("fail", "orders-db", "--from", _shop.Path("other.json"));
         Assert.Equal(2, code);
-        Assert.Contains("is no result of spof scan", error, StringComparison.Ordinal);
+        Assert.Contains("is not a result of 'spof scan'", error, StringComparison.Ordinal);
     }
 
     /// <summary>Two webs in two zones, each of which would have to carry 120 %.</summary>

@@ -108,8 +108,8 @@ public sealed class FaultTreeTests : IDisposable
     }
 
     [Theory]
-    [InlineData("--order", "0", "--order takes a number from 1")]
-    [InlineData("--limit", "-1", "--limit takes a number from 0")]
+    [InlineData("--order", "0", "--order must be a number of at least 1")]
+    [InlineData("--limit", "-1", "--limit must be a number of at least 0")]
     [InlineData("--top", "nothing", "there is no gate 'nothing'")]
     public async Task An_option_that_cannot_be_is_a_failure(string option, string value, string message)
     {

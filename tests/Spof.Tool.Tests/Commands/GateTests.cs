@@ -108,7 +108,10 @@ public sealed class GateTests
     public void Too_little_coverage_is_incomplete_and_says_how_much()
     {
         var result = Gate.JudgeAssessment(Of(FindingLevel.Error) with { LeastCoverage = 90 }, FindingLevel.Error, strict: false);
-        Assert.Equal((ExitCode.Incomplete, "not judged, 87 % known (gate.coverage: 90 %)"), (result.Code, result.Reason));
+        Assert.Equal(
+            (ExitCode.Incomplete, "inconclusive: coverage 87% is below 90% (gate.coverage)"),
+            (result.Code, result.Reason)
+        );
         Assert.Equal(
             ExitCode.Gate,
             Gate.JudgeAssessment(Of(FindingLevel.Error) with { LeastCoverage = 87 }, FindingLevel.Error, strict: false).Code
@@ -117,7 +120,7 @@ public sealed class GateTests
 
     /// <summary>The finding about a missed target is a note where defaults take part.</summary>
     [Theory]
-    [InlineData(true, "SPOF7030", FindingLevel.Note, ExitCode.Gate, "1 entry point misses its availability target (gate.budget)")]
+    [InlineData(true, "SPOF7030", FindingLevel.Note, ExitCode.Gate, "1 entry point misses its SLO (gate.budget)")]
     [InlineData(false, "SPOF7030", FindingLevel.Note, ExitCode.Passed, "passed (fail-on error)")]
     [InlineData(true, "SPOF7031", FindingLevel.Note, ExitCode.Passed, "passed (fail-on error)")]
     [InlineData(true, "SPOF7030", FindingLevel.None, ExitCode.Passed, "passed (fail-on error)")]
@@ -190,11 +193,11 @@ public sealed class GateTests
             new Gap(new SourcePosition("main.tf", 1), "not read by this version: Terraform")
         );
         Assert.Equal(
-            (ExitCode.Incomplete, "1 input was not wholly read (--strict; listed with -v d)"),
+            (ExitCode.Incomplete, "1 input was not fully read (--strict; use -v d for the list)"),
             Told(Gate.JudgeAssessment(assessment, FindingLevel.Error, strict: true))
         );
         Assert.Equal(
-            (ExitCode.Incomplete, "not judged, 77 % known (gate.coverage: 80 %)"),
+            (ExitCode.Incomplete, "inconclusive: coverage 77% is below 80% (gate.coverage)"),
             Told(Gate.JudgeAssessment(assessment with { LeastCoverage = 80 }, FindingLevel.Error, strict: false))
         );
 
@@ -231,10 +234,7 @@ public sealed class GateTests
             FindingLevel.Error,
             strict: false
         );
-        Assert.Equal(
-            new GateResult(ExitCode.Passed, "passed (fail-on error), on the code alone: nothing here deploys it"),
-            alone
-        );
+        Assert.Equal(new GateResult(ExitCode.Passed, "passed (fail-on error), code only: no deployment files were found"), alone);
     }
 
     [Fact]
@@ -261,7 +261,7 @@ public sealed class GateTests
             strict: false
         );
         Assert.Equal(ExitCode.Nothing, result.Code);
-        Assert.StartsWith("no entry point found, nothing was judged", result.Reason, StringComparison.Ordinal);
+        Assert.StartsWith("Nothing to analyze: no entry point was found", result.Reason, StringComparison.Ordinal);
         Assert.Equal(
             ExitCode.Passed,
             Gate.JudgeAssessment(
@@ -284,7 +284,7 @@ public sealed class GateTests
         };
         var result = Gate.JudgeAssessment(empty, FindingLevel.None, strict: false);
         Assert.Equal(ExitCode.Nothing, result.Code);
-        Assert.Equal("nothing to analyse: no C# project and no manifest was found", result.Reason);
+        Assert.Equal("Nothing to analyze: no C# project and no manifest was found.", result.Reason);
 
         var unread = Gate.JudgeAssessment(
             empty with
@@ -298,7 +298,7 @@ public sealed class GateTests
             strict: false
         );
         Assert.Equal(
-            (ExitCode.Nothing, "nothing to analyse: nothing of what was found could be read (spof doctor lists it: 1)"),
+            (ExitCode.Nothing, "Nothing to analyze: no input could be read. Run 'spof doctor' to list the problems (1)."),
             (unread.Code, unread.Reason)
         );
     }
@@ -310,7 +310,7 @@ public sealed class GateTests
         Assert.Equal(
             new GateResult(
                 ExitCode.Nothing,
-                "nothing to analyse: no C# project of 'shop.slnx' could be read (spof doctor says why)"
+                "Nothing to analyze: no C# project of 'shop.slnx' could be read. Run 'spof doctor' for the reason."
             ),
             result
         );

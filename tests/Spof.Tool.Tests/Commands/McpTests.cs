@@ -50,7 +50,7 @@ public sealed class McpTests : IDisposable
             StringComparison.Ordinal
         );
         Assert.StartsWith(
-            "error: No value may",
+            "error: A value must not",
             await AskAsync("spof_explain", "id", "@" + _shop.Path("secret.txt")),
             StringComparison.Ordinal
         );
@@ -63,6 +63,55 @@ public sealed class McpTests : IDisposable
             );
             return (result.IsError == true ? "error: " : "") + ((TextContentBlock)result.Content.Single()).Text;
         }
+    }
+
+    [Fact]
+    public async Task Each_tool_returns_the_JSON_of_its_command_as_structured_content()
+    {
+        await Programs.CommitAsync(_shop.Folder);
+        await using var client = await McpClient.CreateAsync(
+            new StdioClientTransport(
+                new()
+                {
+                    Command = Executable,
+                    Arguments = ["mcp", "--path", _shop.Folder],
+                    ShutdownTimeout = TimeSpan.FromSeconds(1),
+                }
+            )
+        );
+        (string Tool, Dictionary<string, object?> Input, string[] Command)[] calls =
+        [
+            ("spof_what_if", new() { ["nodes"] = new[] { "orders-db" } }, ["fail", "orders-db"]),
+            ("spof_changes", [], ["diff", "HEAD"]),
+            ("spof_explain", new() { ["id"] = "web" }, ["explain", "web"]),
+            ("spof_explain", new() { ["id"] = "SPOF7001" }, ["explain", "SPOF7001"]),
+            ("spof_fixes", [], ["advise"]),
+            ("spof_graph", new() { ["format"] = "dot" }, ["graph"]),
+        ];
+        foreach (var (tool, input, command) in calls)
+        {
+            var content = (await client.CallToolAsync(tool, input)).StructuredContent!.Value;
+            Assert.True(JsonElement.DeepEquals(await RunAsJsonAsync(command), content), tool);
+        }
+
+        var expected = (await RunAsJsonAsync("scan")).GetProperty("findings")[0];
+        var findings = (await client.CallToolAsync("spof_findings")).StructuredContent!.Value;
+        Assert.True(JsonElement.DeepEquals(expected, findings.GetProperty("findings")[0]));
+        Assert.False(findings.TryGetProperty("targets", out _));
+
+        var summary = (await client.CallToolAsync("spof_summary")).StructuredContent!.Value.GetProperty("findings")[0];
+        Assert.Equal(expected.GetProperty("message").GetString(), summary.GetProperty("message").GetString());
+        Assert.False(summary.TryGetProperty("chain", out _));
+
+        // A tool must not reach another folder through the path argument of its command.
+        var escape = await client.CallToolAsync(
+            "spof_what_if",
+            new Dictionary<string, object?> { ["nodes"] = new[] { "web", _shop.Path("deploy") } }
+        );
+        Assert.Equal((true, null), (escape.IsError, escape.StructuredContent));
+
+        async Task<JsonElement> RunAsJsonAsync(params string[] command) =>
+            JsonElement.Parse((await _shop.AskAsync([.. command, "--format", "json"])).Out);
     }
 
     [Fact]

@@ -12,15 +12,15 @@ public sealed class NothingToAnalyseTests : IDisposable
         null,
         null,
         3,
-        "spof: nothing to analyse: no C# project and no manifest was found",
-        "nothing to analyse: no C# project and no manifest was found"
+        "spof: Nothing to analyze: no C# project and no manifest was found.",
+        "Nothing to analyze: no C# project and no manifest was found."
     )]
     [InlineData(
         "terragrunt.hcl",
         "",
         4,
-        "gate: not judged: nothing that deploys the system was read",
-        "nothing to analyse: nothing of what was found could be read (spof doctor lists it: 1)"
+        "gate: inconclusive: no deployment file was read",
+        "Nothing to analyze: no input could be read. Run 'spof doctor' to list the problems (1)."
     )]
     public async Task No_command_answers(string? file, string? text, int scanned, string said, string message)
     {
@@ -48,7 +48,7 @@ public sealed class NothingToAnalyseTests : IDisposable
         );
         Assert.Equal(0, (await Shop.RunAsync("scan", _folder.Root)).Code);
         Assert.Equal(
-            (3, "", "spof: nothing to analyse: no manifest was found that shows what runs, and how often\n"),
+            (3, "", "spof: Nothing to analyze: no manifest describes the services and their replicas.\n"),
             await Shop.RunAsync("advise", "--path", _folder.Root)
         );
     }

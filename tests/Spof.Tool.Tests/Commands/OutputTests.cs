@@ -59,10 +59,10 @@ public sealed class OutputTests : IDisposable
     }
 
     [Theory]
-    [InlineData("json=", "names no file")]
-    [InlineData("", "names no file")]
+    [InlineData("json=", "has no file name")]
+    [InlineData("", "has no file name")]
     [InlineData("json=.", "is a folder")]
-    [InlineData("/no/such/folder/out.json", "the folder of '/no/such/folder/out.json' does not exist")]
+    [InlineData("/no/such/folder/out.json", "The folder of '/no/such/folder/out.json' does not exist")]
     public async Task An_output_that_names_no_file_is_a_failure_before_the_scan(string output, string message)
     {
         var (code, text, error) = await _shop.ScanAsync("-o", output);
@@ -88,7 +88,7 @@ public sealed class OutputTests : IDisposable
         string[] args = second.StartsWith('-') ? ["-o", first, second] : ["-o", first, "-o", second];
         var (code, text, error) = await _shop.ScanAsync(args);
         Assert.Equal((2, ""), (code, text));
-        Assert.Contains("only one output can go to stdout", error, StringComparison.Ordinal);
+        Assert.Contains("Only one output can go to stdout", error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -135,7 +135,7 @@ public sealed class OutputTests : IDisposable
         var (code, _, error) = await Shop.RunAsync("scan", folder.Root, "-o", "opsa=-", "-o", folder["all.json"]);
 
         Assert.Equal(2, code);
-        Assert.Contains("choose one with --target", error, StringComparison.Ordinal);
+        Assert.Contains("Select one with --target", error, StringComparison.Ordinal);
         Assert.True(File.Exists(folder["all.json"]));
     }
 }

@@ -75,6 +75,22 @@ public sealed class SetUpTests : IDisposable
     }
 
     [Fact]
+    public async Task Init_says_which_files_it_did_not_write_and_why()
+    {
+        _shop.Write("spof.yml", "rules: { \"SPOF*\": { level: note } }\n");
+
+        var (_, text, _) = await Shop.RunAsync("init", _shop.Folder);
+
+        Assert.Matches(@"kept +\S*spof\.yml +It already exists\. Use --force", text);
+        Assert.Matches(@"skipped +\S*baseline\.json +There are no errors or warnings", text);
+        Assert.Matches(@"wrote +\S*dotnet-tools\.json", text);
+        Assert.Matches(@"skipped +CI pipeline +No CI system was found\. Use --ci", text);
+        Assert.Matches(@"skipped +\S*AGENTS\.md +Use --agents", text);
+        Assert.False(Path.Exists(_shop.Path(".spof")) || Path.Exists(_shop.Path("AGENTS.md")));
+        Assert.Matches(@"wrote +\S*workflows.spof\.yml", (await Shop.RunAsync("init", _shop.Folder, "--ci", "github")).Out);
+    }
+
+    [Fact]
     public async Task An_option_wins_over_a_variable_and_that_over_the_file_and_each_is_named()
     {
         _shop.Write("spof.yml", "gate:\n  failOn: warning\n  coverage: 80\ninputs: { environment: Staging }\n");

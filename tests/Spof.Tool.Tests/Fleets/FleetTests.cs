@@ -71,7 +71,7 @@ public sealed class FleetTests : IDisposable
 
         Assert.Equal(1, status.Code);
         Assert.StartsWith("1 of 3 done, 1 failed, 1 not scanned", status.Out, StringComparison.Ordinal);
-        Assert.Matches(@"(?s)""gone"".*it is no folder that can be read.*""later"".*no scan of it has ended", merged);
+        Assert.Matches(@"(?s)""gone"".*the source is not a readable folder.*""later"".*its scan has not finished", merged);
         Assert.DoesNotContain("wrong", merged, StringComparison.Ordinal);
         Assert.DoesNotContain(_folder.Root, merged, StringComparison.Ordinal);
     }
@@ -100,11 +100,11 @@ public sealed class FleetTests : IDisposable
     }
 
     [Theory]
-    [InlineData("shop\nother/Shop", "repos.txt:2: another repository is called 'Shop' too")]
-    [InlineData("shop,../up", "repos.txt:1: the name may hold")]
-    [InlineData("shop,shop,large", "repos.txt:1: a line is")]
-    [InlineData("https://ann:hunter2@git.example.com/shop.git", "repos.txt:1: an address may hold no user")]
-    [InlineData("# none", "names no repository")]
+    [InlineData("shop\nother/Shop", "repos.txt:2: the name 'Shop' is already used")]
+    [InlineData("shop,../up", "repos.txt:1: a name can contain only")]
+    [InlineData("shop,shop,large", "repos.txt:1: a line must be")]
+    [InlineData("https://ann:hunter2@git.example.com/shop.git", "repos.txt:1: a URL must not contain a user")]
+    [InlineData("# none", "does not list any repository")]
     public async Task A_wrong_list_is_refused_with_its_line(string list, string problem)
     {
         var said = await ScanAsync(list);

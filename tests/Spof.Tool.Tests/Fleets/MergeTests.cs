@@ -361,7 +361,7 @@ public sealed class MergeTests
         var (code, _, error) = await Shop.RunAsync("merge", all[0], "--changed", all[1]);
 
         Assert.Equal(2, code);
-        Assert.Contains("no fragment is called 'pay-pr'", error, StringComparison.Ordinal);
+        Assert.Contains("No fragment is named 'pay-pr'", error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -569,7 +569,7 @@ public sealed class MergeTests
         var (code, _, error) = await Shop.RunAsync(["merge", .. await company.FragmentsAsync()]);
 
         Assert.Equal(2, code);
-        Assert.Contains("two different fragments are called 'pay'", error, StringComparison.Ordinal);
+        Assert.Contains("Two different fragments are named 'pay'", error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -94,7 +94,7 @@ public sealed class SlurmTests : IAsyncLifetime
 
         Assert.Equal("COMPLETED", await FleetAsync());
         Assert.Equal(["prices"], Told("failed"));
-        Assert.Contains("it is no folder that can be read", Result, StringComparison.Ordinal);
+        Assert.Contains("the source is not a readable folder", Result, StringComparison.Ordinal);
 
         await RunAsync("chmod", "755", "repos/prices");
         Assert.Equal("COMPLETED", await FleetAsync());

@@ -34,11 +34,11 @@ public sealed class ProgressLineTests
 
     [Fact]
     public void A_terminal_shows_how_many_are_done_and_the_one_that_takes_longest_in_one_line() =>
-        Assert.Equal("\r\u001b[Kreading C#: 3 of 12 projects, still at Orders/Orders.csproj", Shown(true, true, (1, Step)));
+        Assert.Equal("\r\u001b[KReading C#: 3 of 12 projects, waiting for Orders/Orders.csproj", Shown(true, true, (1, Step)));
 
     [Fact]
     public void The_last_project_leaves_none_to_wait_for() =>
-        Assert.Equal("\r\u001b[Kreading C#: 12 of 12 projects", Shown(true, true, (1, new CodeProgress(12, 12, "A.csproj"))));
+        Assert.Equal("\r\u001b[KReading C#: 12 of 12 projects", Shown(true, true, (1, new CodeProgress(12, 12, "A.csproj"))));
 
     [Fact]
     public void A_line_is_no_longer_than_a_terminal_is_wide()
@@ -57,7 +57,7 @@ public sealed class ProgressLineTests
             [.. Enumerable.Range(1, 29).Select(i => (1, new CodeProgress(i, 30, "A.csproj", "B.csproj")))]
         );
         Assert.Equal(
-            "reading C#: 10 of 30 projects, still at B.csproj\nreading C#: 20 of 30 projects, still at B.csproj\n",
+            "Reading C#: 10 of 30 projects, waiting for B.csproj\nReading C#: 20 of 30 projects, waiting for B.csproj\n",
             shown
         );
     }

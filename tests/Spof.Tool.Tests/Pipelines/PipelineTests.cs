@@ -134,9 +134,9 @@ public sealed class PipelineTests : IAsyncLifetime
         Assert.Empty(await CommentAsync(""));
         Assert.Equal([Mark + "\"one\" $HOME"], await CommentAsync(Mark + "\"one\" $HOME"));
         Assert.Equal([Mark + "two"], await CommentAsync(Mark + "two"));
-        Assert.Contains("no longer holds", Assert.Single(await CommentAsync("")), StringComparison.Ordinal);
+        Assert.Contains("no longer apply", Assert.Single(await CommentAsync("")), StringComparison.Ordinal);
         forge.IsReadOnly = true;
-        Assert.Contains("no longer holds", Assert.Single(await CommentAsync(Mark + "of a fork")), StringComparison.Ordinal);
+        Assert.Contains("no longer apply", Assert.Single(await CommentAsync(Mark + "of a fork")), StringComparison.Ordinal);
 
         async Task<IEnumerable<string>> CommentAsync(string text)
         {

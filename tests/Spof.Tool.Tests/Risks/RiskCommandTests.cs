@@ -55,14 +55,42 @@ public sealed class RiskCommandTests : IDisposable
 
     [Theory]
     [InlineData("more than 365 days", "--until", "2030-01-01")]
+    [InlineData("more than 365 days", "--until", "366d")]
+    [InlineData("is not a date", "--until", "90")]
+    [InlineData("is not a date", "--until", "3m")]
+    [InlineData("is not a date", "--until", "99999999999d")]
     [InlineData("is in the past", "--until", "2027-01-14")]
-    [InlineData("it stops other entry points", "--entry-point", "admin")]
+    [InlineData("also affects entry points", "--entry-point", "admin")]
     public async Task What_a_scan_would_not_take_is_not_written(string said, params string[] options)
     {
         var (code, _, error) = await AcceptAsync("web", options);
         Assert.Equal(2, code);
         Assert.Contains(said, error, StringComparison.Ordinal);
         Assert.False(File.Exists(_shop.Path(".spof/risks.yml")));
+    }
+
+    [Theory]
+    [InlineData("90d", "2027-04-15")]
+    [InlineData("2w", "2027-01-29")]
+    [InlineData("365d", "2028-01-15")]
+    public async Task A_period_is_written_as_a_date(string period, string date)
+    {
+        Assert.Equal(0, (await AcceptAsync("web", "--until", period)).Code);
+        Assert.Contains($"until: {date}\n", await File.ReadAllTextAsync(_shop.Path(".spof/risks.yml")), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_renewal_and_the_list_take_a_period()
+    {
+        await AcceptAsync("web");
+        Assert.Contains(
+            "expires on 2027-02-14",
+            (await RiskAsync("renew", "web", "--until", "30d")).Out,
+            StringComparison.Ordinal
+        );
+        Assert.Contains("web", (await RiskAsync("list", "--expiring", "30d")).Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("web", (await RiskAsync("list", "--expiring", "4w")).Out, StringComparison.Ordinal);
+        Assert.Equal(2, (await RiskAsync("list", "--expiring", "soon")).Code);
     }
 
     [Fact]
@@ -93,7 +121,7 @@ public sealed class RiskCommandTests : IDisposable
         Assert.Contains("Remove it by hand", (await RiskAsync("prune")).Out, StringComparison.Ordinal);
         Assert.Equal(manifest, await File.ReadAllTextAsync(_shop.Path("deploy/app.yaml")));
         Assert.Contains(
-            "leave out --environment",
+            "Omit --environment",
             (await RiskAsync("prune", "--environment", "Staging")).Error,
             StringComparison.Ordinal
         );

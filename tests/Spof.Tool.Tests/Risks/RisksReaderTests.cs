@@ -49,11 +49,11 @@ public sealed class RisksReaderTests
     [InlineData("{ finding: 7f3a19c2, owner: a, reason: b, until: 31.3.2027 }", "'until' is no date; write it as 2027-03-31")]
     [InlineData("{ finding: 7f3a19c2, owner: a, reason: b, until: 2027-11-25 }", "'until' is more than 365 days away")]
     [InlineData("{ finding: 7f3a19c2, owner: a, reason: b, untill: 2027-03-31 }", "unknown key 'untill'; did you mean 'until'?")]
-    [InlineData("{ finding: 7f3a, " + Signed + " }", "'finding' is no fingerprint; 8 or more hex digits are expected")]
-    [InlineData("{ finding: orders-db, " + Signed + " }", "'finding' is no fingerprint; 8 or more hex digits are expected")]
-    [InlineData("{ rule: SPOF7001, " + Signed + " }", "'finding', or 'rule' and 'node', is missing")]
+    [InlineData("{ finding: 7f3a, " + Signed + " }", "'finding' must be a fingerprint of 8 or more hex digits")]
+    [InlineData("{ finding: orders-db, " + Signed + " }", "'finding' must be a fingerprint of 8 or more hex digits")]
+    [InlineData("{ rule: SPOF7001, " + Signed + " }", "an entry needs either 'finding', or 'rule' and 'node'")]
     [InlineData("{ rule: SPOF7091, node: db, " + Signed + " }", "'rule': there is no rule 'SPOF7091'; did you mean 'SPOF7001'?")]
-    [InlineData("{ finding: 7f3a19c2, owner: [a], reason: b, until: 2027-03-31 }", "'owner' must be a text")]
+    [InlineData("{ finding: 7f3a19c2, owner: [a], reason: b, until: 2027-03-31 }", "'owner' must be a string")]
     [InlineData(
         "just a text",
         "an entry must be a mapping with the keys finding, rule, node, entryPoints, owner, reason, until, ticket"

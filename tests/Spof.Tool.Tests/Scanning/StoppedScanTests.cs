@@ -61,7 +61,7 @@ public sealed class StoppedScanTests
         var (code, output, error) = await SpofProcess.EndAsync(scan);
 
         Assert.Equal((130, ""), (code, output));
-        Assert.Equal("spof: the time limit of 4 s was reached; nothing is written", error.Trim().Split('\n')[^1]);
+        Assert.Equal("spof: The command timed out after 4 s (--time-limit). Nothing was written.", error.Trim().Split('\n')[^1]);
         NothingIsWritten(folder);
         if (int.TryParse(File.Exists(folder["begun"]) ? File.ReadAllText(folder["begun"]) : "", out var child))
         {
@@ -93,7 +93,7 @@ public sealed class StoppedScanTests
         var (code, output, error) = await SpofProcess.EndAsync(scan);
 
         Assert.Equal((130, ""), (code, output));
-        Assert.Equal("spof: cancelled", error.Trim().Split('\n')[^1]);
+        Assert.Equal("spof: The command was canceled.", error.Trim().Split('\n')[^1]);
         NothingIsWritten(folder);
         await GoneAsync(child);
     }

@@ -17,7 +17,7 @@ public sealed class TimeLimitTests
             TimeLimit.RunAsync(1, NeverAsync, TestContext.Current.CancellationToken)
         );
 
-        Assert.Equal("the time limit of 1 s was reached; nothing is written", given.Message);
+        Assert.Equal("The command timed out after 1 s (--time-limit). Nothing was written.", given.Message);
     }
 
     [Fact]
@@ -45,7 +45,7 @@ public sealed class TimeLimitTests
             grace: TimeSpan.Zero
         );
 
-        Assert.Equal("the time limit of 1 s was reached; nothing is written", (await ended.Task).Message);
+        Assert.Equal("The command timed out after 1 s (--time-limit). Nothing was written.", (await ended.Task).Message);
         await work;
 
         static Task<int> Spin(Task end)

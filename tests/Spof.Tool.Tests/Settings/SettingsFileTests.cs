@@ -25,7 +25,7 @@ public sealed class SettingsFileTests : IDisposable
         File.CreateSymbolicLink(_shop.Path("spof.yml"), Path.Combine(_outside, "secret.yml"));
         var (code, text, error) = await _shop.ScanAsync();
         Assert.Equal((2, ""), (code, text));
-        Assert.Contains("leads out of", error, StringComparison.Ordinal);
+        Assert.Contains("is a symbolic link to a file outside", error, StringComparison.Ordinal);
     }
 
     [Fact]

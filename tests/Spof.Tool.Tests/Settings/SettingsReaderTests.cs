@@ -70,34 +70,34 @@ public sealed class SettingsReaderTests
 
     [Theory]
     [InlineData("entrypoints: []", "spof.yml:1: unknown key 'entrypoints'; did you mean 'entryPoints'?")]
-    [InlineData("version: 2", "spof.yml:1: this version of the tool reads 'version: 1'")]
+    [InlineData("version: 2", "spof.yml:1: this version of spof supports only 'version: 1'")]
     [InlineData("gate: { failOn: eror }", "spof.yml:1: 'failOn' must be one of none, note, warning, error")]
     [InlineData("gate: { failOn: 2 }", "spof.yml:1: 'failOn' must be one of none, note, warning, error")]
-    [InlineData("gate:\n  budget: true", "spof.yml:2: no entry point has a 'target' that its downtime could be held against")]
+    [InlineData("gate:\n  budget: true", "spof.yml:2: 'budget' requires an SLO; set 'target' on at least one entry point")]
     [InlineData("gate:\n  coverage: 120", "spof.yml:2: 'coverage' must be a number from 0 to 100")]
     [InlineData("nodes:\n  - replicas: 2", "spof.yml:2: 'match' is missing")]
     [InlineData("links: {}", "spof.yml:1: 'links' must be a list")]
     [InlineData("entryPoints:\n  - { name: x }", "spof.yml:2: an entry point needs 'match'")]
-    [InlineData("rules: [a]", "spof.yml:1: 'rules' must be a mapping from a rule id, or a family such as 'SPOF70*', to 'level'")]
+    [InlineData("rules: [a]", "spof.yml:1: 'rules' must be a mapping from a rule ID, or a pattern such as 'SPOF70*', to 'level'")]
     [InlineData("rules:\n  SPOF7091: { level: none }", "spof.yml:2: there is no rule 'SPOF7091'; did you mean 'SPOF7001'?")]
     [InlineData("rules:\n  \"SPOF7061*\": { level: none }", "spof.yml:2: there is no rule 'SPOF7061*'; did you mean 'SPOF7001'?")]
     [InlineData("rules: { SPOF7001: {} }", "spof.yml:1: 'SPOF7001' needs 'level'")]
     [InlineData("nodes:\n  - { match: db, replicas: 2.5 }", "spof.yml:2: 'replicas' must be a whole number from 1 to 1000000")]
     [InlineData("nodes:\n  - { match: db, availability: 100.1 }", "spof.yml:2: 'availability' must be a number from 0 to 100")]
-    [InlineData("nodes:\n  - { match: db, mttr: 4 }", "spof.yml:2: 'mttr' must be a time such as 90s, 30m, 4h or 2d")]
+    [InlineData("nodes:\n  - { match: db, mttr: 4 }", "spof.yml:2: 'mttr' must be a duration such as 90s, 30m, 4h or 2d")]
     [InlineData("nodes:\n  - { match: db, ignore: maybe }", "spof.yml:2: 'ignore' must be true or false")]
-    [InlineData("nodes:\n  - { match: [db] }", "spof.yml:2: 'match' must be a text")]
+    [InlineData("nodes:\n  - { match: [db] }", "spof.yml:2: 'match' must be a string")]
     [InlineData(
         "nodes:\n  - { match: db, fallback: redis }",
         "spof.yml:2: 'fallback' must be one of none, cache, queue, alternate"
     )]
     [InlineData(
         "nodes:\n  - { match: db, capacity: { max: 100 } }",
-        "spof.yml:2: 'load' is missing: the load at peak of all instances together"
+        "spof.yml:2: 'load' is missing; set it to the total peak load of all instances"
     )]
     [InlineData("nodes:\n  - { match: db, capacity: { max: 0, load: 1 } }", "spof.yml:2: 'max' must be a number above 0")]
-    [InlineData("system: [shop]", "spof.yml:1: 'system' must be a text")]
-    [InlineData("system:\n  { name: shop }", "spof.yml:2: 'system' must be a text")]
+    [InlineData("system: [shop]", "spof.yml:1: 'system' must be a string")]
+    [InlineData("system:\n  { name: shop }", "spof.yml:2: 'system' must be a string")]
     [InlineData("nodes: hello", "spof.yml:1: 'nodes' must be a list")]
     [InlineData(
         "nodes: [hello]",
@@ -107,9 +107,12 @@ public sealed class SettingsReaderTests
         "inputs: { manifests: deploy }",
         "spof.yml:1: 'manifests' must be a mapping with the keys include, exclude, helm, kustomize, terraform, parameters"
     )]
-    [InlineData("inputs: { manifests: { include: { a: b } } }", "spof.yml:1: 'include' must be a text or a list of texts")]
-    [InlineData("inputs: { manifests: { exclude: [[a]] } }", "spof.yml:1: 'exclude' must be a text or a list of texts")]
-    [InlineData("nodes: [{ match: db, domains: { zone: { a: b } } }]", "spof.yml:1: 'zone' must be a text or a list of texts")]
+    [InlineData("inputs: { manifests: { include: { a: b } } }", "spof.yml:1: 'include' must be a string or a list of strings")]
+    [InlineData("inputs: { manifests: { exclude: [[a]] } }", "spof.yml:1: 'exclude' must be a string or a list of strings")]
+    [InlineData(
+        "nodes: [{ match: db, domains: { zone: { a: b } } }]",
+        "spof.yml:1: 'zone' must be a string or a list of strings"
+    )]
     [InlineData(
         "nodes: [{ match: db, capacity: 100 }]",
         "spof.yml:1: 'capacity' must be a mapping with the keys max, load, unit, maxUtilisation"
@@ -124,7 +127,7 @@ public sealed class SettingsReaderTests
         "- system: shop",
         "spof.yml:1: the file must be a mapping with the keys version, system, owner, inputs, entryPoints, nodes, links, rules, gate"
     )]
-    [InlineData("system: a\n---\nsystem: b", "spof.yml:3: one document is expected")]
+    [InlineData("system: a\n---\nsystem: b", "spof.yml:3: the file must contain only one YAML document")]
     [InlineData("rules: { SPOF7001: error }", "spof.yml:1: 'SPOF7001' must be a mapping with the key level")]
     public void A_wrong_key_or_value_is_an_error_with_its_line(string text, string message)
     {

@@ -1,0 +1,48 @@
+namespace Spof.Reporting;
+
+/// <summary>A value that affects the result and that the scanned files do not give.</summary>
+/// <param name="Text">What is unknown, why, and where.</param>
+/// <param name="Key">The key of <c>spof.yml</c> that supplies it; null if there is none.</param>
+/// <param name="Setting">The entry to paste; null if there is none.</param>
+internal sealed record UnknownValue(string Text, string? Key = null, SuggestedSetting? Setting = null)
+{
+    /// <summary>Lists the unknown values of a target. A dependency of a route is listed once, for the route's service.</summary>
+    public static IEnumerable<UnknownValue> FindAll(DeploymentTarget target) =>
+        [
+            .. target.Components.SelectMany(FindInComponent),
+            .. FindInDependencies(target).DistinctBy(value => value.Setting),
+            .. target.Unknowns.Select(unknown => new UnknownValue(Words.Describe(unknown))),
+        ];
+
+    private static IEnumerable<UnknownValue> FindInComponent(Component component)
+    {
+        // Coverage counts the same values: first the replica count, then the failover mode of a data store.
+        Unknown?[] values = [.. DecidingValues.Of([component], [])];
+        var (replicas, failover) = (values.ElementAtOrDefault(0), values.ElementAtOrDefault(1));
+        var setting = SuggestedSetting.ForComponent(component.Id, replicas is not null, failover is not null);
+        if (replicas is not null)
+        {
+            yield return new(Describe($"Replica count of {component.Name} is unknown", replicas), "nodes[].replicas", setting);
+        }
+
+        if (failover is not null)
+        {
+            yield return new(Describe($"Failover mode of {component.Name} is unknown", failover), "nodes[].failover", setting);
+        }
+    }
+
+    private static IEnumerable<UnknownValue> FindInDependencies(DeploymentTarget target)
+    {
+        var services = new ServiceLookup(target);
+        return from dependency in target.Dependencies
+            from unknown in DecidingValues.Of([], [dependency]).OfType<Unknown>()
+            from called in dependency.Targets
+            select new UnknownValue(
+                Describe($"{services.GetName(dependency.From)} may need {services.GetName(called)}", unknown),
+                "links[].strength",
+                SuggestedSetting.ForDependency(services.GetId(dependency.From), services.GetId(called))
+            );
+    }
+
+    private static string Describe(string subject, Unknown unknown) => Words.Describe(unknown with { What = subject });
+}
