@@ -98,7 +98,7 @@ public sealed class DoctorTests : IDisposable
         var (_, text, _) = await Shop.RunAsync("doctor", "--path", sample);
 
         Assert.Contains("What is not known: spof doctor", screen, StringComparison.Ordinal);
-        Assert.Contains("- orders may need shop-queue: a handler reports", text, StringComparison.Ordinal);
+        Assert.Contains("- orders may need shop-queue: a handler passes", text, StringComparison.Ordinal);
 
         _shop.Write("stated.yml", "version: 1\nlinks:\n  - { from: \"code:Orders\", to: shop-queue, strength: hard }\n");
         Assert.DoesNotContain(

@@ -125,7 +125,7 @@ public sealed class ChartTests : IDisposable
         var (code, _, error) = await Commands.Shop.RunAsync("scan", _folder.Root, "--environment", "stagin");
 
         Assert.Equal(2, code);
-        Assert.Contains("'stagin'; found: staging", error, StringComparison.Ordinal);
+        Assert.Contains("'stagin' does not appear in the scanned files. Found: staging", error, StringComparison.Ordinal);
     }
 
     [Fact]
