@@ -254,8 +254,29 @@ internal static class ShownCode
             _ => token.Text,
         };
 
-    private static string RedactLiteral(SyntaxNode literal, string text) =>
-        IsSeparator(text) || IsPlainExceptionMessage(literal, text) ? text : ShownText.TextToShow(text, IsName(literal, text));
+    private static string RedactLiteral(SyntaxNode literal, string text)
+    {
+        var isShown =
+            IsSeparator(text)
+            || IsPlainExceptionMessage(literal, text)
+            || (IsPathPosition(literal) && PathText.IsNumberedName(text));
+        return isShown ? text : ShownText.TextToShow(text, IsName(literal, text));
+    }
+
+    /// <summary>Returns true for the URI of a request and the template of a route attribute, which are paths even without a slash.</summary>
+    private static bool IsPathPosition(SyntaxNode literal) =>
+        literal.Parent switch
+        {
+            ArgumentSyntax argument => IsRequestUri(argument),
+            AttributeArgumentSyntax { Parent.Parent: AttributeSyntax attribute } => attribute.Name.ToString()
+                is "Route"
+                    or "HttpGet"
+                    or "HttpPost"
+                    or "HttpPut"
+                    or "HttpPatch"
+                    or "HttpDelete",
+            _ => false,
+        };
 
     private static bool IsSeparator(string text) => text is "/" or "," or ";" or ":" or "." or " ";
 

@@ -188,7 +188,7 @@ internal static class PathText
     /// Returns true for words with one number, such as <c>invoice106</c> or <c>test500NoException</c>. A generated key has
     /// digits in several places. A word with a year, or a word such as "secret", is the typical form of a password.
     /// </summary>
-    private static bool IsNumberedName(string segment)
+    public static bool IsNumberedName(string segment)
     {
         var match = NumberedName.Match(segment);
         return match.Success

@@ -139,7 +139,7 @@ public sealed class ExtensionBlockTests
             }
             """;
         var classic = await JudgeAsync(Program, "", Reference(Library, isBuilt));
-        Assert.Contains("neither retry", classic, StringComparison.Ordinal);
+        Assert.Contains("without retries or a fallback", classic, StringComparison.Ordinal);
         Assert.DoesNotContain("no probe", classic, StringComparison.Ordinal);
         Assert.Equal(classic, await JudgeAsync(Program, "", Reference(BlockWriter.Rewrite(Library), isBuilt)));
     }

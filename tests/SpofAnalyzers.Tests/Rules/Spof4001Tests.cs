@@ -1530,8 +1530,7 @@ public sealed class Spof4001Tests
             )
         );
         Assert.Equal(
-            "'Book._orders' holds the only copy of its data (Order). It is lost on restart, and other replicas do not see it. "
-                + "Move it to a database or distributed cache.",
+            "'Book._orders' holds the only copy of its data (Order). A restart loses it. Other replicas do not see it. Move it to a shared store.",
             found.GetMessage()
         );
         Assert.Equal(2, found.AdditionalLocations.Count);

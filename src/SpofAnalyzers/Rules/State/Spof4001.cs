@@ -15,7 +15,7 @@ internal sealed class Spof4001() : FactRule(Rule)
         "SPOF4001",
         DiagnosticSeverity.Warning,
         "Singleton or static member holds critical state",
-        "'{0}' holds the only copy of its data ({1}). It is lost on restart, and other replicas do not see it. Move it to a database or distributed cache.",
+        "'{0}' holds the only copy of its data ({1}). A restart loses it. Other replicas do not see it. Move it to a shared store.",
         "State in process memory is lost on restart and is not shared with other replicas. Store it in a database, a distributed cache or a broker."
     );
 
