@@ -7,9 +7,9 @@ namespace Spof.Reporting;
 /// <param name="Sections">Text of each section by its heading.</param>
 public sealed record RulePage(string Id, string Title, string Markdown, ImmutableDictionary<string, string> Sections)
 {
-    /// <summary>First paragraph of "What stops": what the rule reports.</summary>
+    /// <summary>First paragraph of "Impact": what the rule reports.</summary>
     public string Summary =>
-        Sections.TryGetValue("What stops", out var text) ? text.Split("\n\n", 2)[0].ReplaceLineEndings(" ").Trim() : Title;
+        Sections.TryGetValue("Impact", out var text) ? text.Split("\n\n", 2)[0].ReplaceLineEndings(" ").Trim() : Title;
 
     /// <summary>The group of rules that the first digit of the ID stands for.</summary>
     public string Category =>

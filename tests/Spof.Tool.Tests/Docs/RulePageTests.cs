@@ -14,14 +14,14 @@ public sealed partial class RulePageTests
 {
     private static readonly string[] Headings =
     [
-        "What stops",
+        "Impact",
         "Why",
         "Bad",
         "Good",
         "Fix it in the manifest",
         "Options",
         "When to accept",
-        "Evidence needed",
+        "How it is detected",
     ];
 
     private static readonly DiagnosticAnalyzer[] Analyzers =

@@ -31,12 +31,12 @@ internal static class RuleTable
         var tables = new StringBuilder();
         foreach (var (digit, name) in Families)
         {
-            tables.Append($"\n## {name}\n\n| rule | says | level | fix |\n|---|---|---|---|\n");
+            tables.Append($"\n## {name}\n\n| Rule | Title | Severity | Code fix |\n|---|---|---|---|\n");
             foreach (var page in pages.Where(p => p.Id[4] == digit))
             {
                 var fix = Cell(page, "Code fix").StartsWith("yes", StringComparison.OrdinalIgnoreCase) ? "yes" : "";
                 tables.Append(
-                    $"| [{page.Id}]({page.Id}.md) | {page.Title} | {(Cell(page, "Default severity") is { Length: > 0 } level ? level.Split(' ', ';', ',')[0].ToLowerInvariant() : "by proof")} | {fix} |\n"
+                    $"| [{page.Id}]({page.Id}.md) | {page.Title} | {(Cell(page, "Default severity") is { Length: > 0 } level ? level.Split(' ', ';', ',')[0].ToLowerInvariant() : "depends on impact")} | {fix} |\n"
                 );
             }
         }
