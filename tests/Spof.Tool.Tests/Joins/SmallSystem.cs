@@ -84,7 +84,7 @@ internal sealed class SmallSystem
     public TemporaryFolder WriteTo(TemporaryFolder folder, string below) =>
         _files.Aggregate(folder, (all, file) => all.With(Path.Join(below, file.Key), file.Value));
 
-    public async Task<Assessment> ScanAsync()
+    public async Task<Assessment> ScanAsync(SpofSettings? settings = null)
     {
         using var folder = WriteTo(new TemporaryFolder(), "");
         var assessment = await Scan.RunAsync(
@@ -92,7 +92,7 @@ internal sealed class SmallSystem
             {
                 Folder = folder.Root,
                 Root = folder.Root,
-                Settings = SpofSettings.Default,
+                Settings = settings ?? SpofSettings.Default,
             },
             null,
             TestContext.Current.CancellationToken

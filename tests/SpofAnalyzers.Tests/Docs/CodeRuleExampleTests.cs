@@ -1,0 +1,75 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Microsoft.CodeAnalysis;
+using SpofAnalyzers.Rules;
+using SpofAnalyzers.Tests.Harness;
+
+namespace SpofAnalyzers.Tests.Docs;
+
+/// <summary>The examples on the pages of the code rules compile and behave as their headings say.</summary>
+/// <remarks>
+/// In a template, a <c>.json</c> file is an additional file, and <c>.globalconfig</c> holds analyzer options.
+/// A <c>.library</c> file declares the API of the assembly that it is named after.
+/// </remarks>
+public sealed class CodeRuleExampleTests
+{
+    /// <summary>This rule lists dependencies instead of reporting a problem, so its "Good" example has a diagnostic too.</summary>
+    private const string DependencyList = "SPOF5008";
+
+    public static TheoryData<string> Rules => [.. RuleCatalogue.All.Select(rule => rule.Descriptor.Id).Except([DependencyList])];
+
+    [Theory]
+    [MemberData(nameof(Rules))]
+    public async Task The_bad_example_raises_its_rule_once_for_each_mark(string rule)
+    {
+        var example = ReadExample(rule, RuleExample.Bad);
+
+        var diagnostics = await AnalyzeAsync(example);
+
+        Assert.InRange(diagnostics.Count(d => d.Id == rule), Math.Max(1, example.MarkCount), int.MaxValue);
+    }
+
+    [Theory]
+    [MemberData(nameof(Rules))]
+    public async Task The_good_example_passes_its_rule(string rule)
+    {
+        var diagnostics = await AnalyzeAsync(ReadExample(rule, RuleExample.Good));
+
+        Assert.DoesNotContain(diagnostics, d => d.Id == rule);
+    }
+
+    [Theory]
+    [InlineData(RuleExample.Bad, false)]
+    [InlineData(RuleExample.Good, true)]
+    public async Task Only_the_good_example_of_the_dependency_list_has_a_soft_dependency(string section, bool isSoft)
+    {
+        var diagnostics = await AnalyzeAsync(ReadExample(DependencyList, section));
+
+        var message = Assert.Single(diagnostics, d => d.Id == DependencyList).GetMessage(CultureInfo.InvariantCulture);
+        Assert.Equal(isSoft, message.Contains("soft dependency", StringComparison.Ordinal));
+    }
+
+    private static RuleExample ReadExample(string rule, string section) =>
+        RuleExample.Read(
+            Path.Combine(Checkout.Folder("docs", "rules"), rule + ".md"),
+            Checkout.Folder("tests", "SpofAnalyzers.Tests", "Docs", "Examples"),
+            section
+        );
+
+    private static Task<ImmutableArray<Diagnostic>> AnalyzeAsync(RuleExample example)
+    {
+        var files = example.Files.ToLookup(file => Path.GetExtension(file.Key));
+        var test = new RuleTest
+        {
+            Analyzer = new DefaultRulesAnalyzer(),
+            Others = [new FactRulesAnalyzer(), new OptInRulesAnalyzer()],
+            AdditionalFiles = [.. files[".json"].Select(file => (file.Key, file.Value))],
+            Libraries = [.. files[".library"].Select(file => (Path.GetFileNameWithoutExtension(file.Key), file.Value))],
+            Options =
+            [
+                .. files[".globalconfig"].SelectMany(file => file.Value.Split('\n', StringSplitOptions.RemoveEmptyEntries)),
+            ],
+        };
+        return test.RunAsync([.. files[".cs"].Select(file => file.Value)]);
+    }
+}
