@@ -10,6 +10,7 @@ public sealed class Comparison
     private readonly ILookup<(string? Target, string Whole), KnownEntryPoint> _known;
     private readonly ILookup<string, KnownEntryPoint> _named;
     private readonly Dictionary<string, KnownFinding> _today;
+    private readonly Dictionary<string, Lazy<ServiceMap>> _services;
 
     private Comparison(Assessment now, Baseline before)
     {
@@ -20,7 +21,10 @@ public sealed class Comparison
             .DistinctBy(e => e.Key)
             .ToDictionary();
         _known = before.EntryPoints.ToLookup(e => ((string?)e.TargetId, WholeOf(e.Id, e.Routes)));
-        _named = before.EntryPoints.ToLookup(e => e.Name.Split(' ')[0], StringComparer.Ordinal);
+        _named = before.EntryPoints.ToLookup(e => e.Name, StringComparer.Ordinal);
+        _services = now
+            .System.JudgedTargets.DistinctBy(t => t.Id)
+            .ToDictionary(t => t.Id, t => new Lazy<ServiceMap>(() => new(t)));
         _today = Baseline
             .FromAssessment(now)
             .Findings.DistinctBy(f => f.Fingerprint)
@@ -33,16 +37,6 @@ public sealed class Comparison
     /// <summary>The id of all that answers there, of which an entry point may be some routes.</summary>
     private static string WholeOf(string id, ImmutableArray<string> routes) =>
         routes.IsEmpty ? id : id[..Math.Max(0, id.LastIndexOf('#'))];
-
-    /// <summary>The name of some routes is that of the whole with theirs behind it.</summary>
-    private static bool IsCalledAlike(KnownEntryPoint before, EntryPoint now) =>
-        (before.Routes.IsEmpty, now.Routes.IsEmpty) switch
-        {
-            (true, true) => before.Name == now.Name,
-            (true, false) => now.Name.StartsWith(before.Name + " ", StringComparison.Ordinal),
-            (false, true) => before.Name.StartsWith(now.Name + " ", StringComparison.Ordinal),
-            _ => true,
-        };
 
     private static IEnumerable<(string Target, Component Part)> PartsOf(Assessment assessment) =>
         assessment.System.JudgedTargets.SelectMany(t => t.Components.Where(c => c.CanFail), (t, c) => (t.Id, c));
@@ -103,7 +97,7 @@ public sealed class Comparison
                 Findings = [.. changes.OrderBy(c => c.Kind)],
                 Downtimes = source is null
                     ? []
-                    : [.. Downtimes(source).OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)],
+                    : [.. Downtimes(source).Distinct().OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)],
                 Parts = source is null ? [] : [.. Parts(source)],
                 Broken = [.. _now.System.Gaps.Where(g => g.IsError).ExceptBy(_before.Broken, g => g.At.Path)],
                 Dangling = [.. Dangling()],
@@ -176,15 +170,12 @@ public sealed class Comparison
     private FindingChange? ChangeOf(Finding now, KnownFinding? before)
     {
         var stopped = (before?.Stops ?? []).ToHashSet(StringComparer.Ordinal);
-        ImmutableArray<string> alsoStops = before is null
-            ? []
-            :
-            [
-                .. from id in now.Stops
-                let entryPoint = _entryPoints.GetValueOrDefault((now.TargetId, id))
-                where entryPoint is not null && Earlier(before.TargetId, entryPoint).Any(e => !stopped.Contains(e.Id))
-                select entryPoint.Name,
-            ];
+        var added =
+            from id in before is null ? [] : now.Stops
+            let entryPoint = _entryPoints.GetValueOrDefault((now.TargetId, id))
+            where entryPoint is not null && Earlier(before!.TargetId, entryPoint).Any(e => !stopped.Contains(e.Id))
+            select id;
+        var alsoStops = DescribeByService(now.TargetId, [.. added]);
         ChangeKind? kind =
             now.IsAccepted ? (before?.IsAccepted == true && alsoStops.IsEmpty ? null : ChangeKind.Accepted)
             : before is null or { IsAccepted: true } ? ChangeKind.New
@@ -198,15 +189,16 @@ public sealed class Comparison
         return kind is { } changed ? new(changed, now, before, alsoStops) : null;
     }
 
+    private ImmutableArray<string> DescribeByService(string? targetId, string[] entryPointIds) =>
+        entryPointIds.Length == 0
+            ? []
+            : [.. _services[targetId!].Value.GetImpactOfEntryPoints(entryPointIds).Select(s => s.Describe())];
+
     /// <summary>The entry points that took some of the same requests: by their ids, and where those have changed, by their names.</summary>
     private IEnumerable<KnownEntryPoint> Earlier(string? target, EntryPoint now) =>
         _known[(target, WholeOf(now.Id, now.Routes))]
             .DefaultIfEmpty()
-            .SelectMany(known =>
-                known is not null
-                    ? [known]
-                    : _named[now.Name.Split(' ')[0]].Where(e => e.TargetId == target && IsCalledAlike(e, now))
-            )
+            .SelectMany(known => known is not null ? [known] : _named[now.Name].Where(e => e.TargetId == target))
             .Where(e => e.Routes.IsEmpty || now.Routes.IsEmpty || e.Routes.Intersect(now.Routes).Any());
 
     private IEnumerable<DowntimeChange> Downtimes(Assessment source)
@@ -220,7 +212,7 @@ public sealed class Comparison
             where earlier.Length > 0
             let estimate = now.GetValueOrDefault(entryPoint.Key)
             let change = new DowntimeChange(
-                entryPoint.Value.Name,
+                _services[entryPoint.Key.Target!].Value.GetLabel(entryPoint.Value),
                 earlier[0].Minutes,
                 estimate.Minutes,
                 earlier[0].IsStated && estimate.IsStated

@@ -24,8 +24,8 @@ internal static class LeftOutParts
         new(
             AnswerPart.Advice,
             options.Advice
-                ? $"What to change is not tried out, because the target has more than {Number(options.MostComponentsForAdvice)} components ({Number(index.Components.Length)}); 'spof advise' does it."
-                : "What to change was not asked for."
+                ? $"Advice is skipped, because the target has more than {Number(options.MostComponentsForAdvice)} components ({Number(index.Components.Length)}). Run 'spof advise'."
+                : "Advice was not requested."
         );
 
     public static IEnumerable<LeftOut> OfAdvice(Adviser adviser)
@@ -34,7 +34,7 @@ internal static class LeftOutParts
         {
             yield return new LeftOut(
                 AnswerPart.Advice,
-                $"What to change is tried out for the most urgent single points of failure, and not for {Number(adviser.NodesLeftOut)} more."
+                $"Advice covers the most urgent single points of failure, and omits {Number(adviser.NodesLeftOut)} more."
             );
         }
 
@@ -42,7 +42,7 @@ internal static class LeftOutParts
         {
             yield return new LeftOut(
                 AnswerPart.Advice,
-                $"Nothing is advised about {Messages.Names([.. names.Select(n => $"'{n}'")])}: only an address in the settings of a caller speaks for the need."
+                $"There is no advice for {Messages.Names([.. names.Select(n => $"'{n}'")])}: only an address in the configuration of a caller indicates the dependency."
             );
         }
     }

@@ -28,7 +28,7 @@ public static class SystemAnalyzer
         {
             System = system,
             Targets = [.. answers],
-            Findings = [.. findings.Select(f => WithAdvice(f, answers))],
+            Findings = [.. findings.Select(f => Messages.Complete(WithAdvice(f, answers)))],
         };
     }
 
@@ -119,7 +119,7 @@ public static class SystemAnalyzer
             ? finding with
             {
                 Advice = best.Id,
-                Fix = $"{best.Text} {best.Caution}",
+                Fix = $"{best.Text} {best.Caution}".TrimEnd(),
             }
             : finding;
 }

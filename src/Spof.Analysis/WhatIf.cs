@@ -47,11 +47,13 @@ public static class WhatIf
         }
 
         var entryPoints = target.EntryPoints;
-        var open = new OpenLosses(index).After(lost.DownIn);
+        var openLosses = new OpenLosses(index);
+        var open = openLosses.After(lost.DownIn);
         var isOpen = open.Select(o => o.EntryPointId).ToHashSet(StringComparer.Ordinal);
 
         // What runs is needed by something: where that was not found, it may be any of them.
-        var leadsUnseen = lost.Ids.Any(target.Unreached.Contains);
+        var unreached = lost.Ids.Where(target.Unreached.Contains).Select(index.Services.GetName).FirstOrDefault();
+        var leadsUnseen = unreached is not null;
         var outcomes = entryPoints
             .SelectMany(e =>
                 Modes.All.Select(m => new EntryPointOutcome(
@@ -77,6 +79,7 @@ public static class WhatIf
                     .Select(l => Partly(index, l.Key, l.Value))
                     .OfType<PartialLoss>(),
             ],
+            Services = new ServiceOutcomes(index, scenarios, openLosses.FindUnknownComponents(lost.DownIn), unreached).Create(),
             Outcomes = outcomes,
             Steps = Steps(index, scenarios),
             Overloads = lost.Overloads.Steps,

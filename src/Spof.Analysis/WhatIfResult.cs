@@ -30,6 +30,9 @@ public sealed record WhatIfResult
     /// <summary>Of what is gone, the components that have instances left.</summary>
     public ImmutableArray<PartialLoss> Partly { get; init; } = [];
 
+    /// <summary>The state of every service and its routes, in the order of <see cref="ServiceMap.Services"/>.</summary>
+    public ImmutableArray<ServiceOutcome> Services { get; init; } = [];
+
     /// <summary>One state per entry point and mode, in the order of the target.</summary>
     public ImmutableArray<EntryPointOutcome> Outcomes { get; init; } = [];
 

@@ -62,6 +62,7 @@ public static class Linker
             )
             .OrderBy(t => t.Role)
             .ThenBy(t => t.Id, StringComparer.Ordinal)
+            .Select(t => DeployedFindings.AddScaleOutBlockers(t, code, targets.Running))
             .ToImmutableArray();
         var aside = code.Projects.Where(p => !choice.Counts(p)).Select(p => p.Id).ToHashSet(StringComparer.Ordinal);
 

@@ -8,7 +8,8 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     private readonly Dictionary<string, Component> _components = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _idByAlias = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Domain> _domains = new(StringComparer.Ordinal);
-    private readonly Dictionary<(string From, string Text), UnlinkedEndpoint> _unlinked = [];
+    private readonly Dictionary<UnlinkedKey, UnlinkedEndpoint> _unlinked = [];
+    private readonly List<(UnlinkedKey Key, CodeDependency Client)> _unlinkedClients = [];
     private readonly SimilarNames _names = new();
     private readonly Dictionary<string, CodeProject> _programs = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<Dependency>> _dependenciesOf = new(StringComparer.Ordinal);
@@ -142,17 +143,29 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     public bool HasUnlinked(string from) => _unlinked.Keys.Any(u => u.From == from);
 
     /// <summary>True when the endpoint is listed already, and as needed as that.</summary>
-    public bool IsUnlinked(string from, string text, bool isSoft) =>
-        _unlinked.TryGetValue((from, text), out var listed) && (isSoft || !listed.IsSoft);
+    public bool IsUnlinked(UnlinkedKey key, bool isSoft) =>
+        _unlinked.TryGetValue(key, out var listed) && (isSoft || !listed.IsSoft);
 
     /// <summary>Lists an endpoint that leads nowhere; of several with one text from one component, the first that a request needs.</summary>
     public void AddUnlinked(UnlinkedEndpoint endpoint)
     {
-        if (!IsUnlinked(endpoint.From, endpoint.Text, endpoint.IsSoft))
+        var key = UnlinkedKey.FromEndpoint(endpoint);
+        if (!IsUnlinked(key, endpoint.IsSoft))
         {
-            _unlinked[(endpoint.From, endpoint.Text)] = endpoint;
+            _unlinked[key] = endpoint;
         }
     }
+
+    /// <summary>Records the client in the code that uses an unresolved address.</summary>
+    public void AddUnlinkedClient(UnlinkedKey key, CodeDependency client) => _unlinkedClients.Add((key, client));
+
+    /// <summary>Returns the clients whose addresses are still unresolved.</summary>
+    public IEnumerable<(UnlinkedKey Key, CodeDependency Client)> GetUnlinkedClients() =>
+        _unlinkedClients.Where(c => _unlinked.ContainsKey(c.Key));
+
+    /// <summary>Records which groups of routes use an unresolved address.</summary>
+    public void SetUses(UnlinkedKey key, ImmutableArray<EndpointUse> uses) =>
+        _unlinked[key] = _unlinked[key] with { UsedBy = uses };
 
     /// <summary>The user says what a component needs: that is where its calls to such a thing lead of which nobody knew it.</summary>
     public void Answer(string from, Component to)
@@ -165,7 +178,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
                 .ToArray()
         )
         {
-            _unlinked.Remove((call.From, call.Text));
+            _unlinked.Remove(UnlinkedKey.FromEndpoint(call));
             _endpointsResolved++;
         }
     }
@@ -192,7 +205,10 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             EntryPoints = entryPoints,
             Unlinked =
             [
-                .. _unlinked.Values.OrderBy(u => u.From, StringComparer.Ordinal).ThenBy(u => u.Text, StringComparer.Ordinal),
+                .. _unlinked
+                    .Values.OrderBy(u => u.From, StringComparer.Ordinal)
+                    .ThenBy(u => u.Text, StringComparer.Ordinal)
+                    .ThenBy(u => u.Technology, StringComparer.Ordinal),
             ],
             Unknowns = [.. _unknowns],
             Unreached = unreached,
@@ -216,4 +232,10 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             values.Length + _unknowns.Count + unreached
         );
     }
+}
+
+/// <summary>Identifies an unresolved address. Clients of two protocols that both name <c>localhost</c> have two addresses.</summary>
+internal readonly record struct UnlinkedKey(string From, string Text, string? Technology)
+{
+    public static UnlinkedKey FromEndpoint(UnlinkedEndpoint endpoint) => new(endpoint.From, endpoint.Text, endpoint.Technology);
 }

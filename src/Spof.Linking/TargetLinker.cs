@@ -74,6 +74,7 @@ internal sealed class TargetLinker(
             AddEdges(graph, named.Added[next].Project, named.Added[next].Scope, codeEdges);
         }
 
+        RedirectAddresses.RemoveEdges(graph, code);
         new DestinationEdges(graph, clusters).AddDestinationEdges(SingleCopies(graph));
         RouteEdges.AddRouteEdges(graph, linker);
         CloudEdges.AddInfrastructureEdges(graph);

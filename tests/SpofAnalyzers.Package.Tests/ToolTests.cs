@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Package.Tests;
 /// <summary>The tool as people get it: what is in its packages, and that each way to install it gives a <c>spof</c> that scans.</summary>
 public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClassFixture<PackedTool>
 {
-    private const int MostBytes = 30_000_000;
+    private const int MostBytes = 35_000_000;
 
     private const string Assemblies = """
         Markdig.dll

@@ -89,7 +89,7 @@ internal static class RiskAcceptance
 
         if (entry.Rule is null && about.Count > 1)
         {
-            throw new SettingsException(entry.At, $"'finding' {entry.Finding} fits {about.Count} findings; give more digits");
+            throw new SettingsException(entry.At, $"'finding' {entry.Finding} matches {about.Count} findings; use more digits");
         }
 
         var leftOut = ImmutableArray.CreateBuilder<string>();
@@ -121,7 +121,7 @@ internal static class RiskAcceptance
                 ? ids
                 : throw new SettingsException(
                     entry.At,
-                    $"'node' {entry.Node} fits several nodes{(target.Length > 0 ? " of " + target : "")}: {string.Join(", ", ids)}"
+                    $"'node' {entry.Node} matches several components{(target.Length > 0 ? " of " + target : "")}: {string.Join(", ", ids)}"
                 );
         }
     }
@@ -139,13 +139,13 @@ internal static class RiskAcceptance
         : accepted.LeftOut.Length > 0
             ? new Remark(
                 entry.At,
-                $"the acceptance of {entry.Subject} does not cover {string.Join(", ", accepted.LeftOut.Distinct())}; the finding stands",
+                $"the acceptance of {entry.Subject} does not cover {string.Join(", ", accepted.LeftOut.Distinct())}; the finding stays open",
                 IsError: false
             )
         : accepted.Other is { } other
             ? new Remark(
                 entry.At,
-                $"the acceptance of {entry.Subject} repeats that of {other.Subject} ({other.At}); the one with the later day counts",
+                $"the acceptance of {entry.Subject} repeats that of {other.Subject} ({other.At}); the later expiry date applies",
                 IsError: false
             )
         : null;
@@ -200,9 +200,9 @@ internal static class RiskAcceptance
             Message =
                 state == AcceptanceState.Accepted
                     ? finding.Message
-                    : $"{finding.Message} It was accepted by {entry.Owner} until {entry.Until:yyyy-MM-dd}.",
+                    : Findings.Messages.Limit($"{finding.Message} Its acceptance expired on {entry.Until:yyyy-MM-dd}."),
             Level = isLowered ? FindingLevel.Warning : finding.Level,
-            LevelReason = isLowered ? $"no error for {GraceDays} days after its acceptance ended" : finding.LevelReason,
+            LevelReason = isLowered ? $"not an error for {GraceDays} days after its acceptance expired" : finding.LevelReason,
         };
     }
 }

@@ -37,7 +37,7 @@ public sealed record RiskEntry
     /// <exception cref="SettingsException">It is no date, or too far away.</exception>
     public static DateOnly LastDay(string text, SourcePosition at, DateOnly today) =>
         !DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var until)
-            ? throw new SettingsException(at, $"'until' is no date; write it as 2027-03-31")
+            ? throw new SettingsException(at, $"'until' is not a date; write it as 2027-03-31")
         : until.DayNumber - today.DayNumber > MaxDays
             ? throw new SettingsException(at, $"'until' is more than {MaxDays} days away")
         : until;
@@ -56,5 +56,5 @@ public sealed record AcceptedRisks(ImmutableArray<RiskEntry> Entries, ImmutableA
     public bool IsAskedInPart { get; init; }
 
     /// <summary>An entry that accepts nothing because of this.</summary>
-    public static Remark Void(SettingsException problem) => new(problem.At, "the acceptance is void: " + problem.Problem);
+    public static Remark Void(SettingsException problem) => new(problem.At, "the acceptance is invalid: " + problem.Problem);
 }

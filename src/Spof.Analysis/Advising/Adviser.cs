@@ -12,6 +12,7 @@ internal sealed class Adviser
     private readonly DeploymentTarget _target;
     private readonly PriceList _prices;
     private readonly Lazy<Trial> _today;
+    private readonly SideEffectCheck _sideEffects;
     private readonly Dictionary<string, Fix> _fixes;
 
     /// <summary>By node, what the findings say that its loss stops.</summary>
@@ -44,6 +45,7 @@ internal sealed class Adviser
             .SelectMany(catalogue.For)
             .DistinctBy(f => f.Id)
             .ToDictionary(f => f.Id, StringComparer.Ordinal);
+        _sideEffects = new SideEffectCheck(index.Target, new ProcessState(projects), cancellation);
         _today = new Lazy<Trial>(() => Trial.Today(index, cancellation));
     }
 
@@ -60,16 +62,18 @@ internal sealed class Adviser
         && finding.Nodes.IsEmpty;
 
     /// <summary>
-    /// Every change that removes a single point of failure. First come those that cure an error, by how many entry points of the most critical tier
-    /// stop with it; then what is worth most for its price. This order holds wherever advice is shown.
+    /// Returns every change that resolves a finding and raises no new error or warning. Changes that resolve an error or warning come first, in
+    /// the order of the findings; the rest follow by their benefit for their cost.
     /// </summary>
     /// <param name="tried">All that was tried out on the same target before, by whatever prices; null to try it now.</param>
     public ImmutableArray<Advice> All(IEnumerable<Advice>? tried = null) =>
         [
-            .. (tried is null ? _fixes.Values.Select(TryOut) : tried.Where(a => _fixes.ContainsKey(a.Id)).Select(WithPrice))
-                .Where(a => !a.Effect.Removes.IsEmpty)
-                .OrderByDescending(a => Cured(a, tier: 0))
-                .ThenByDescending(a => Cured(a, tier: Levels.LeastCritical))
+            .. (
+                tried is null
+                    ? _fixes.Values.Select(TryOut).OfType<Advice>()
+                    : tried.Where(a => _fixes.ContainsKey(a.Id)).Select(WithPrice)
+            )
+                .OrderByDescending(GetRankOfResolvedFinding)
                 .ThenByDescending(a => a.Effect.WorthForCost)
                 .ThenBy(a => a.Effect.Cost)
                 .ThenByDescending(a => a.Effect.Removes.Length)
@@ -87,17 +91,8 @@ internal sealed class Adviser
         return byWorth.Effect.Worth > byPrice.Effect.Worth ? byWorth : byPrice;
     }
 
-    /// <summary>Entry points of a tier that an error says to stop with what is changed, and that go on with the change.</summary>
-    private int Cured(Advice advice, int tier) =>
-        Stopped(advice.NodeId, advice.Effect, f => f.Level == FindingLevel.Error).Count(e => e.Tier == tier);
-
-    private IEnumerable<EntryPoint> Stopped(string nodeId, ChangeEffect effect, Func<Finding, bool> counts)
-    {
-        var stopped = effect.Removes.Contains(nodeId)
-            ? _losses[nodeId].Where(counts).SelectMany(f => f.Stops).ToHashSet(StringComparer.Ordinal)
-            : [];
-        return _target.EntryPoints.Where(e => stopped.Contains(e.Id));
-    }
+    private double GetRankOfResolvedFinding(Advice advice) =>
+        _losses[advice.NodeId].Where(f => f.Level >= FindingLevel.Warning).Select(f => f.Rank).DefaultIfEmpty().Max();
 
     private AdvicePlan Choose(double budget, IReadOnlyCollection<Advice> advice, Func<double, double> priceOf)
     {
@@ -136,17 +131,27 @@ internal sealed class Adviser
         };
     }
 
-    private Advice TryOut(Fix fix)
+    /// <summary>Applies a fix to the model; returns null when it does not resolve its finding, or raises a new one.</summary>
+    private Advice? TryOut(Fix fix)
     {
-        var effect = Try(fix.Apply(_target), [fix.Id]);
+        var changed = fix.Apply(_target);
+        var effect = Try(changed, [fix.Id]);
+        if (!effect.Removes.Contains(fix.NodeId) || _sideEffects.RaisesNewFinding(changed, fix))
+        {
+            return null;
+        }
+
+        Finding[] outages = [.. _losses[fix.NodeId].Where(f => f.Modes is not [Mode.Start])];
+        var stopped = outages.SelectMany(f => f.Stops).ToHashSet(StringComparer.Ordinal);
         return new()
         {
             Id = fix.Id,
             Kind = fix.Kind,
             NodeId = fix.NodeId,
-            Text = fix.Text,
-            Caution = fix.Caution,
-            Keeps = [.. Stopped(fix.NodeId, effect, f => f.Modes is not [Mode.Start]).OrderBy(e => e.Tier).Select(e => e.Id)],
+            Text = fix.Remedy.Change,
+            Caution = fix.Remedy.Caution ?? "",
+            Keeps = [.. _target.EntryPoints.Where(e => stopped.Contains(e.Id)).OrderBy(e => e.Tier).Select(e => e.Id)],
+            Services = [.. outages.SelectMany(f => f.Services).DistinctBy(s => s.ServiceId)],
             Effect = effect,
         };
     }
@@ -167,5 +172,5 @@ internal sealed class Adviser
         };
 
     private double CostOf(DeploymentTarget changed, IEnumerable<string> fixes) =>
-        _prices.Between(_target, changed) + (_prices.Change * fixes.Sum(id => _fixes[id].StateMoves));
+        _prices.Between(_target, changed) + (_prices.Change * fixes.Sum(id => _fixes[id].StateMoves.Length));
 }

@@ -4,23 +4,21 @@ namespace Spof.Analysis.Advising;
 /// <param name="Kind">Its kind.</param>
 /// <param name="NodeId">What it changes.</param>
 /// <param name="NodeName">Name of that.</param>
-/// <param name="Text">What to do, in one sentence.</param>
-/// <param name="Caution">What to look at first.</param>
+/// <param name="Remedy">What to do, and its caveats.</param>
 /// <param name="Apply">The target with the change made.</param>
 internal sealed record Fix(
     FixKind Kind,
     string NodeId,
     string NodeName,
-    string Text,
-    string Caution,
+    Remedy Remedy,
     Func<DeploymentTarget, DeploymentTarget> Apply
 )
 {
     /// <summary>The kind in kebab case and the name of the node; the catalogue takes the id of the node where names are not unique.</summary>
     public string Id { get; init; } = IdOf(Kind, NodeName);
 
-    /// <summary>Components whose state must leave their process first: work that the model does not show.</summary>
-    public int StateMoves { get; init; }
+    /// <summary>Ids of the components whose state must leave their process first. The model does not show this work.</summary>
+    public ImmutableArray<string> StateMoves { get; init; } = [];
 
     public static string IdOf(FixKind kind, string node) =>
         $"{System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString())}:{node}";

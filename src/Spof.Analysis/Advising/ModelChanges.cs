@@ -1,3 +1,5 @@
+using Spof.Analysis.Findings;
+
 namespace Spof.Analysis.Advising;
 
 /// <summary>Fixes as changes of a deployment target. Each gives a target in which only the named nodes differ.</summary>
@@ -50,21 +52,48 @@ internal static class ModelChanges
         ChangeComponent(target, id, c => c with { Failover = Failover.Automatic });
 
     /// <summary>Whoever needs this node alone goes on without it.</summary>
-    public static DeploymentTarget GoOnWithout(DeploymentTarget target, string id, bool atStartOnly = false) =>
+    public static DeploymentTarget GoOnWithout(DeploymentTarget target, string id) =>
+        target with
+        {
+            Dependencies = [.. target.Dependencies.Select(d => Needs(target, d, id) ? d with { Strength = Strength.Soft } : d)],
+        };
+
+    /// <summary>Startup no longer requires the node. Requests and background work still do.</summary>
+    public static DeploymentTarget StartWithout(DeploymentTarget target, string id) =>
         target with
         {
             Dependencies =
             [
-                .. target.Dependencies.Select(d =>
-                    Needs(target, d, id) && (!atStartOnly || (d.Phase & Phase.Startup) != 0)
-                        ? d with
-                        {
-                            Strength = Strength.Soft,
-                        }
-                        : d
-                ),
+                .. target.Dependencies.Select(d => Needs(target, d, id) && (d.Phase & Phase.Startup) != 0 ? RemoveStartup(d) : d),
             ],
         };
+
+    /// <summary>Applies the steps that follow the addition of instances: separate domains, and a rolling update.</summary>
+    /// <param name="target">The target with the added instances.</param>
+    /// <param name="id">Id of the component.</param>
+    /// <param name="sharedDomain">The kind of domain that would hold all instances; null when there is none.</param>
+    public static DeploymentTarget CompleteRedundancy(DeploymentTarget target, string id, DomainKind? sharedDomain)
+    {
+        var changed = ChangeComponent(target, id, c =>
+            c with
+            {
+                UpdateAt = null,
+                Checks = c.Checks.RemoveAll(check => ResourceFindings.OfRedundancy.Contains(check.RuleId)),
+            }
+        );
+        return sharedDomain is { } kind ? Spread(changed, kind, new HashSet<string> { id }) : changed;
+    }
+
+    private static Dependency RemoveStartup(Dependency dependency) =>
+        dependency.Phase == Phase.Startup
+            ? dependency with
+            {
+                Strength = Strength.Soft,
+            }
+            : dependency with
+            {
+                Phase = dependency.Phase & ~Phase.Startup,
+            };
 
     /// <summary>Whoever needs this member alone asks the whole cluster.</summary>
     public static DeploymentTarget NameWholeCluster(DeploymentTarget target, string member, string cluster) =>
@@ -97,7 +126,12 @@ internal static class ModelChanges
     public static DeploymentTarget Spread(DeploymentTarget target, DomainKind kind, IReadOnlySet<string> components) =>
         target with
         {
-            Domains = [.. target.Domains, .. Names(kind).Select(name => new Domain(DomainId(kind, name), kind, name, null, []))],
+            Domains =
+            [
+                .. target.Domains.UnionBy(Names(kind).Select(name => new Domain(DomainId(kind, name), kind, name, null, [])), d =>
+                    d.Id
+                ),
+            ],
             Components = [.. target.Components.Select(c => components.Contains(c.Id) ? Spread(c, kind) : c)],
         };
 

@@ -14,6 +14,7 @@ internal sealed class Trial
     private readonly KeptEstimates _estimates;
     private readonly WeakPoints _points;
     private readonly Dictionary<(string, Mode), double> _percent;
+    private ServiceMap? _services;
 
     private Trial(
         DeploymentTarget target,
@@ -60,7 +61,7 @@ internal sealed class Trial
                     ),
             ],
             Gains = gains,
-            Worth = Math.Round(Worth(gains), 1),
+            Worth = Math.Round(today.GetWorth(gains), 1),
         };
     }
 
@@ -75,9 +76,14 @@ internal sealed class Trial
             select gain,
         ];
 
-    private double Worth(IEnumerable<AvailabilityGain> gains)
+    /// <summary>Each service counts once, with the entry point that gains most. A gateway's routes count as the services behind them.</summary>
+    private double GetWorth(IEnumerable<AvailabilityGain> gains)
     {
-        var tiers = _target.EntryPoints.ToDictionary(e => e.Id, e => Math.Clamp(e.Tier, 0, 3), StringComparer.Ordinal);
-        return gains.GroupBy(g => g.EntryPointId).Sum(g => g.Max(gain => gain.MinutesPerYear) * (4 - tiers[g.Key]));
+        var services = _services ??= new ServiceMap(_target);
+        var entryPoints = _target.EntryPoints.ToDictionary(e => e.Id, StringComparer.Ordinal);
+        return gains
+            .Select(gain => (EntryPoint: entryPoints[gain.EntryPointId], gain.MinutesPerYear))
+            .GroupBy(gain => services.GetBackendId(gain.EntryPoint))
+            .Sum(service => service.Max(gain => gain.MinutesPerYear * (4 - Math.Clamp(gain.EntryPoint.Tier, 0, 3))));
     }
 }

@@ -15,7 +15,7 @@ internal sealed class AvailabilityAnalysis
     /// </summary>
     private const int MostTreeNodes = 2_000_000;
 
-    private const string TooLarge = "the system is too large to do it for all, and more critical ones come first";
+    private const string TooLarge = "the system is too large, so only the more critical entry points are estimated";
     private readonly TargetIndex _index;
     private readonly EventFigures _figures;
     private readonly CancellationToken _cancellation;

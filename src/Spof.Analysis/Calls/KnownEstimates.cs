@@ -31,11 +31,11 @@ internal static class KnownEstimates
                 Percent = null,
                 LowestPercent = null,
                 HighestPercent = isEmpty ? null : estimate.Percent,
-                WhyNotExact = open is null ? "nothing that it needs and that can fail is known" : Reason(open),
+                WhyNotExact = open is null ? "none of its dependencies is known" : Reason(open),
                 Shares = [],
             };
     }
 
     private static string Reason(OpenCalls open) =>
-        $"nothing shows where '{open.Calls[0].Text}'{(open.Count == 1 ? " leads" : $" and {open.Count - 1} more calls on its way lead")}";
+        $"the address of '{open.Calls[0].Text}' is unresolved" + (open.Count == 1 ? "" : $", and {open.Count - 1} more");
 }

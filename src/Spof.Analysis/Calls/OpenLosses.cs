@@ -66,6 +66,38 @@ internal sealed class OpenLosses(TargetIndex index)
         return [.. open.Except(stopped).Select(e => Ways.OpenCallsOf(e, leading.Contains)).OfType<OpenCalls>()];
     }
 
+    /// <summary>
+    /// Returns the components whose state is unknown after a failure, each with an unresolved address on its path that may lead to
+    /// something that is down.
+    /// </summary>
+    /// <param name="downIn">Returns the functions of a graph that fail by themselves.</param>
+    public Dictionary<int, UnlinkedEndpoint> FindUnknownComponents(Func<FunctionGraph, IEnumerable<int>> downIn)
+    {
+        var unknown = new Dictionary<int, UnlinkedEndpoint>();
+        foreach (var (graph, propagation) in Ways.IsEmpty ? [] : _walks.Value)
+        {
+            int[] lost = [.. downIn(graph).Distinct()];
+            propagation.Run(lost);
+            var down = propagation.Fallen.ToHashSet();
+            var calls = Leading(graph, propagation, lost).ToLookup(Ways.CallerOf);
+            var origins = new Dictionary<int, int>();
+            foreach (var function in propagation.Fallen.Where(f => !down.Contains(f)))
+            {
+                // A function falls after its cause, so the call of the cause is already known.
+                var component = graph.ComponentOf[function];
+                origins[function] = calls.Contains(component)
+                    ? calls[component].Min()
+                    : origins.GetValueOrDefault(propagation.CauseOf(function), calls.First().First());
+                if (graph.Mode != Mode.Read || !graph.IsPrimary(function))
+                {
+                    unknown.TryAdd(component, Ways.GetEndpoint(origins[function]));
+                }
+            }
+        }
+
+        return unknown;
+    }
+
     /// <summary>Lets every caller fall whose open calls may lead to what is down, until that brings down nothing more.</summary>
     private HashSet<int> Leading(FunctionGraph graph, Propagation propagation, int[] lost)
     {

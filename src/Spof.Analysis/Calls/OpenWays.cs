@@ -1,4 +1,5 @@
 using Spof.Analysis.Graphs;
+using Spof.Libraries;
 using Spof.Text;
 
 namespace Spof.Analysis.Calls;
@@ -20,14 +21,24 @@ internal sealed class OpenWays
     public OpenWays(TargetIndex index)
     {
         _index = index;
-        _calls = [.. index.Target.Unlinked.Where(u => !u.IsProject && !u.IsSoft && index.IndexOf(u.From) >= 0)];
-        _callers = [.. _calls.Select(c => index.IndexOf(c.From))];
+        var uses = (
+            from call in index.Target.Unlinked
+            where call is { IsProject: false, IsSoft: false }
+            from use in call.GetUses()
+            let caller = index.IndexOf(use.ComponentId)
+            where caller >= 0 && IsOnTheWay(use.Strength, use.Phase, index.Background[caller])
+            select (Call: call, Caller: caller)
+        )
+            .Distinct()
+            .ToArray();
+        _calls = Array.ConvertAll(uses, use => use.Call);
+        _callers = Array.ConvertAll(uses, use => use.Caller);
         _ofEntryPoint = _calls.Length == 0 ? [] : Walk();
         EntryPoints = [.. Enumerable.Range(0, _ofEntryPoint.Length).Where(e => _ofEntryPoint[e].Length > 0)];
     }
 
     /// <summary>True where every call is known, so that nothing is open.</summary>
-    public bool IsEmpty => EntryPoints.IsEmpty;
+    public bool IsEmpty => _calls.Length == 0;
 
     /// <summary>Positions of the entry points that have some.</summary>
     public ImmutableArray<int> EntryPoints { get; }
@@ -38,7 +49,7 @@ internal sealed class OpenWays
     /// <summary>The open calls of an entry point among those asked about; null for none.</summary>
     public OpenCalls? OpenCallsOf(int entryPoint, Func<int, bool> isAsked)
     {
-        int[] calls = [.. _ofEntryPoint[entryPoint].Where(isAsked)];
+        int[] calls = [.. _ofEntryPoint[entryPoint].Where(isAsked).DistinctBy(c => _calls[c])];
         return calls.Length == 0
             ? null
             : new OpenCalls(
@@ -51,15 +62,23 @@ internal sealed class OpenWays
     /// <summary>The same for a <see cref="LossModel"/>.</summary>
     public OpenModel Describe()
     {
-        var kinds = _calls.Select(call => call.Kind).Distinct().ToList();
+        var kinds = _calls.Select(GetClient).Distinct().ToList();
         int[][] ends =
         [
             .. kinds.Select(kind =>
                 Enumerable.Range(0, _index.Components.Length).Where(c => CanLeadTo(kind, _index.Components[c])).ToArray()
             ),
         ];
-        return new(_callers, Array.ConvertAll(_calls, call => kinds.IndexOf(call.Kind)), ends, _ofEntryPoint);
+        return new(
+            _callers,
+            Array.ConvertAll(_calls, call => kinds.IndexOf(GetClient(call))),
+            ends,
+            Array.ConvertAll(_callers, GetProgram)
+        );
     }
+
+    /// <summary>Returns the unresolved address of a call.</summary>
+    public UnlinkedEndpoint GetEndpoint(int call) => _calls[call];
 
     /// <summary>Number of the component that makes the call.</summary>
     public int CallerOf(int call) => _callers[call];
@@ -70,39 +89,55 @@ internal sealed class OpenWays
         // Two of a kind are enough: at most one of them is the caller.
         int[] all = [.. components.Distinct()];
         var ends = _calls
-            .Select(c => c.Kind)
+            .Select(GetClient)
             .Distinct()
-            .Select(k => (Kind: k, Ends: all.Where(c => CanLeadTo(k, _index.Components[c])).Take(2).ToArray()))
-            .ToArray();
-        return Enumerable
-            .Range(0, _calls.Length)
-            .Where(c => Array.Find(ends, e => e.Kind == _calls[c].Kind).Ends.Any(e => e != _callers[c]));
+            .ToDictionary(client => client, client => all.Where(c => CanLeadTo(client, _index.Components[c])).Take(2).ToArray());
+        return Enumerable.Range(0, _calls.Length).Where(c => ends[GetClient(_calls[c])].Any(e => e != GetProgram(_callers[c])));
     }
 
+    private int GetProgram(int component) => _index.Components[component].PartOf is { } id ? _index.IndexOf(id) : component;
+
+    private static (ComponentKind? Kind, Server? Protocol) GetClient(UnlinkedEndpoint call) =>
+        (call.Kind, call.Technology is null ? null : Server.Named(call.Technology));
+
     /// <summary>
-    /// A call that speaks to a store of one kind reaches no other, and one to a service no store. An outside service has a name of its own, by which
-    /// its callers know it; nothing calls a job, a disk or a network.
+    /// A client of one protocol cannot reach a server of another. A third party has a name of its own, so an unresolved address is
+    /// not one of them, and nothing calls a job, a disk or a network.
     /// </summary>
-    private static bool CanLeadTo(ComponentKind? kind, Component component) =>
-        component.CanFail
-        && component.Kind
-            is not (
-                ComponentKind.ThirdParty
-                or ComponentKind.Scheduler
-                or ComponentKind.Volume
-                or ComponentKind.Node
-                or ComponentKind.Network
-            )
-        && (
-            kind is not { } meant
-            || component.Kind == meant
-            || (
-                meant.IsStore()
-                    ? component.Kind == ComponentKind.LoadBalancer
-                        || component is { Kind: ComponentKind.Workload, Technology: null }
-                    : !component.Kind.IsStore()
-            )
-        );
+    private static bool CanLeadTo((ComponentKind? Kind, Server? Protocol) client, Component component)
+    {
+        if (
+            !component.CanFail
+            || component.Kind
+                is ComponentKind.ThirdParty
+                    or ComponentKind.Scheduler
+                    or ComponentKind.Volume
+                    or ComponentKind.Node
+                    or ComponentKind.Network
+        )
+        {
+            return false;
+        }
+
+        if (client.Kind is not { } kind)
+        {
+            return true;
+        }
+
+        if (client.Protocol is { IsGeneralPurpose: false } protocol)
+        {
+            var server = component.Technology is null ? null : Server.FindByProduct(component.Technology);
+            if (!component.Projects.IsEmpty || server?.Accepts(protocol) == false)
+            {
+                return false;
+            }
+        }
+
+        return kind.IsStore()
+            ? component.Kind == kind
+                || component is { Kind: ComponentKind.LoadBalancer } or { Kind: ComponentKind.Workload, Technology: null }
+            : !component.Kind.IsStore() || component.Technology == client.Protocol?.Product && component.Technology is not null;
+    }
 
     private OpenCall Told(UnlinkedEndpoint call) =>
         new(
@@ -119,7 +154,10 @@ internal sealed class OpenWays
         var dependencies = _index.Target.Dependencies;
         for (var d = 0; d < dependencies.Length; d++)
         {
-            if (_index.Dependencies.From(d) is >= 0 and var from && IsOnTheWay(dependencies[d], _index.Background[from]))
+            if (
+                _index.Dependencies.From(d) is >= 0 and var from
+                && IsOnTheWay(dependencies[d].Strength, dependencies[d].Phase, _index.Background[from])
+            )
             {
                 foreach (var to in _index.Dependencies.Targets(d))
                 {
@@ -148,12 +186,9 @@ internal sealed class OpenWays
         }
     }
 
-    private static bool IsOnTheWay(Dependency dependency, BackgroundWork.Role background) =>
-        dependency.Strength != Strength.Soft
-        && (
-            (dependency.Phase & Phase.Request) != 0
-            || ((dependency.Phase & Phase.Background) != 0 && background != BackgroundWork.Role.Aside)
-        );
+    public static bool IsOnTheWay(Strength strength, Phase phase, BackgroundWork.Role background) =>
+        strength != Strength.Soft
+        && ((phase & Phase.Request) != 0 || ((phase & Phase.Background) != 0 && background != BackgroundWork.Role.Aside));
 
     private static HashSet<int> Reach(IEnumerable<int> from, List<int>?[] next, Func<int, bool> counts)
     {

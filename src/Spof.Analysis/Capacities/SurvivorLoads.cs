@@ -104,7 +104,7 @@ internal static class SurvivorLoads
 
         if (capacity.Most is not { } most || load <= carriers * most * capacity.MaxUtilisation)
         {
-            return (LoadVerdict.Unknown, "it is more than the requested CPU, so it depends on what the hosts have to spare");
+            return (LoadVerdict.Unknown, "the load exceeds the CPU request, so it depends on the spare capacity of the hosts");
         }
 
         // At peak an autoscaler runs more instances than its minimum.
@@ -112,7 +112,7 @@ internal static class SurvivorLoads
             capacity.Source == LoadSource.Declared
             && !component.Instances.IsExact
             && (component.Instances.Max is not { } max || capacity.NeededFor(load) <= max)
-            ? (LoadVerdict.Unknown, "how many instances run at this load is not declared")
+            ? (LoadVerdict.Unknown, "the replica count at this load is not declared")
             : (LoadVerdict.Overloaded, null);
     }
 
@@ -147,8 +147,8 @@ internal static class SurvivorLoads
     public static string WhyNotKnown(Component component) =>
         component.Unknowns.FirstOrDefault(u => u.What == Unknown.Load)?.Reason
         ?? (
-            component.Capacity is null ? "no load is declared, and no autoscaler keeps one"
-            : !component.CanFail ? "it has no instances that can be lost one by one; state the capacity of its members"
+            component.Capacity is null ? "no load is declared, and no autoscaler has a target"
+            : !component.CanFail ? "it has no instances of its own; set the capacity of its members"
             : component.Instances.Reason ?? "no instance runs"
         );
 

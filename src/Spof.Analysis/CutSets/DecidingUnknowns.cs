@@ -39,12 +39,12 @@ internal sealed class DecidingUnknowns(TargetIndex index)
 
         if (component.Replication == ReplicationStyle.Unknown && component.Instances.Min > 1)
         {
-            yield return Stated(component, "replication", "nothing shows that the instances replicate");
+            yield return Stated(component, "replication", "no replication setting was found");
         }
 
         if (component.Replication == ReplicationStyle.PrimaryReplica && component.Failover.Kind == FailoverKind.Unknown)
         {
-            yield return Stated(component, "failover", "nothing shows how a standby takes over");
+            yield return Stated(component, "failover", "no failover setting was found");
         }
 
         if (!withPlaces)
@@ -56,7 +56,7 @@ internal sealed class DecidingUnknowns(TargetIndex index)
         {
             if (!placement.Shares.IsEmpty && Redundancy.OfComponent(component, Reading.Favourable).HasPrimary)
             {
-                yield return Stated(component, "place of the primary", "nothing shows which of its domains holds the primary");
+                yield return Stated(component, "place of the primary", "the failure domain of the primary is unknown");
             }
 
             if (placement.Shares.IsEmpty && !placement.Together.IsExact)
@@ -74,7 +74,7 @@ internal sealed class DecidingUnknowns(TargetIndex index)
             {
                 yield return new Unknown(
                     $"strength of the dependency of '{NameOf(dependency.From)}' on '{NameOf(dependency.Targets[0])}'",
-                    "nothing shows whether the caller fails without it",
+                    "it is unknown whether the caller has a fallback",
                     dependency.Evidence.FirstOrDefault()?.At
                 );
             }
@@ -89,7 +89,7 @@ internal sealed class DecidingUnknowns(TargetIndex index)
         {
             yield return new Unknown(
                 $"purpose of the background work of '{NameOf(dependency.From)}'",
-                "nothing shows whether the entry point is there for it",
+                "it is unknown whether the entry point includes this work",
                 dependency.Evidence.FirstOrDefault()?.At
             );
         }
@@ -99,9 +99,9 @@ internal sealed class DecidingUnknowns(TargetIndex index)
     {
         // The reader of the manifest knows better why, and where the value would stand.
         var stated = component.Unknowns.FirstOrDefault(u => u.What == what || u.Reason == reason)
-            ?? new Unknown(what, reason ?? "the inputs do not say", component.Evidence.FirstOrDefault()?.At);
+            ?? new Unknown(what, reason ?? "the scanned files do not set it", component.Evidence.FirstOrDefault()?.At);
         return stated with { What = $"{stated.What} of '{component.Name}'" };
     }
 
-    private string NameOf(string id) => index.IndexOf(id) is >= 0 and var c ? index.Components[c].Name : id;
+    private string NameOf(string id) => index.IndexOf(id) is >= 0 and var c ? index.Services.GetName(index.Components[c].Id) : id;
 }

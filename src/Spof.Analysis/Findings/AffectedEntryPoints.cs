@@ -40,4 +40,28 @@ internal sealed class AffectedEntryPoints(TargetAnalysis analysis)
 
         return (affected.ToImmutable(), [.. stopped]);
     }
+
+    /// <summary>Returns the ids of all components that are down after a failure, whether or not they are entry points.</summary>
+    /// <param name="failed">Returns the functions of a graph that fail by themselves.</param>
+    /// <param name="verdict">Certain for the components that are down, possible for those that may be down.</param>
+    /// <param name="modes">The modes of the finding. Startup counts only when it is the only mode.</param>
+    public HashSet<string> FindDownComponents(
+        Func<FunctionGraph, IEnumerable<int>> failed,
+        Verdict verdict,
+        ImmutableArray<Mode> modes
+    )
+    {
+        var down = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var mode in modes is [Mode.Start] ? modes : Modes.Serving.AsEnumerable())
+        {
+            var solution = analysis.Solutions[mode].For(verdict);
+            var graph = solution.Graph;
+            var propagation = _propagations.GetOrAdd(solution, _ => new Propagation(graph));
+            propagation.Run(failed(graph));
+            var functions = propagation.Fallen.Where(f => mode != Mode.Read || !graph.IsPrimary(f));
+            down.UnionWith(functions.Select(f => analysis.Index.Components[graph.ComponentOf[f]].Id));
+        }
+
+        return down;
+    }
 }

@@ -41,34 +41,25 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
 
     private Finding OfMissed(EntryPoint entryPoint, EntryPointAvailability[] missed)
     {
-        const int SharesNamed = 3;
-
         // Measured figures alone prove it; defaults and promises never do.
         var isProven = missed.Any(e => e.AtMostPercent < entryPoint.TargetOf(e.Mode));
         var worst = missed.MinBy(e => (isProven ? e.AtMostPercent ?? 100 : Known(e)) - entryPoint.TargetOf(e.Mode))!;
         var (percent, wanted) = ((isProven ? worst.AtMostPercent : Known(worst))!.Value, entryPoint.TargetOf(worst.Mode)!.Value);
-        var what =
-            missed.Length == 1
-                ? $"{(worst.Mode == Mode.Read ? "Reading" : "Writing")} through '{entryPoint.Name}'"
-                : $"'{entryPoint.Name}'";
+        var mode = missed.Length == 1 ? $" for {worst.Mode.ToString().ToLowerInvariant()}s" : "";
+        var verb = isProven ? "misses" : "is estimated to miss";
         var (down, allowed) = (EntryPointAvailability.MinutesPerYear(percent), EntryPointAvailability.MinutesPerYear(wanted));
 
         // Near to the target one digit would not tell the two apart.
         var isExact = isProven || worst.IsStated || down < 2 * allowed;
-        var shares = worst
-            .Shares.Take(SharesNamed)
-            .Select(s => $"'{NameOf(s.NodeId)}' ({Downtime.Text(s.MinutesPerYear, isExact)})")
-            .ToArray();
+        var cause = worst.Shares.IsEmpty ? "" : $" The main cause is '{NameOf(worst.Shares[0].NodeId)}'.";
         return new FindingDraft
         {
             RuleId = Missed,
             Level = isProven
                 ? JudgedLevel.Warning("measured figures show it")
-                : JudgedLevel.Note("it is an estimate that no measured figures prove"),
+                : JudgedLevel.Note("it is an estimate without measured figures"),
             Message =
-                $"{what} {(isProven ? $"reaches at most {Percent(percent)}," : "is estimated to be")} below its target of {Percent(wanted)}: "
-                + $"{Downtime.Text(down, isExact)} of downtime a year where {Downtime.Exact(allowed)} are allowed."
-                + (shares.Length == 0 ? "" : $" Most comes from {string.Join(", ", shares)}."),
+                $"'{entryPoint.Name}' {verb} its SLO of {Percent(wanted)}{mode}: {Downtime.Text(down, isExact)} of downtime a year, {Downtime.Exact(allowed)} allowed.{cause}",
             NodeId = entryPoint.Id,
             NodeName = entryPoint.Name,
             Modes = [.. missed.Select(e => e.Mode)],
@@ -77,7 +68,7 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
             Stops = false,
             Confidence = isProven ? Confidence.High : Confidence.Medium,
             Verdict = isProven ? Verdict.Certain : Verdict.Possible,
-            Fix = Fixes.MissedTarget,
+            Fix = Fixes.MissedTarget.ToString(),
         }.In(analysis);
     }
 
@@ -106,10 +97,10 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
         return new FindingDraft
         {
             RuleId = ExtraNine,
-            Level = JudgedLevel.Note("a missing reserve stops nothing by itself"),
+            Level = JudgedLevel.Note("a missing margin causes no outage by itself"),
             Message =
-                $"'{component.Name}' is available for {Percent(figure.Told.Percent)} of the time, but '{strictest.EntryPoint.Name}' cannot do without it and needs "
-                + $"{Percent(100 * (1 - strictest.Allowed))}: a tenth of what its target of {Percent(strictest.EntryPoint.TargetOf(strictest.Mode)!.Value)} allows.",
+                $"'{component.Name}' has {Percent(figure.Told.Percent)} availability. '{strictest.EntryPoint.Name}' requires it and needs "
+                + $"{Percent(100 * (1 - strictest.Allowed))} for its SLO of {Percent(strictest.EntryPoint.TargetOf(strictest.Mode)!.Value)}.",
             NodeId = component.Id,
             NodeName = component.Name,
             Modes = [.. needs.Select(n => n.Mode).Distinct().Order()],
@@ -117,7 +108,7 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
             Chain = [.. strictest.EntryPoint.Evidence.Take(1), .. EvidenceOf(component.Id)],
             Confidence = Confidence.Medium,
             Verdict = Verdict.Possible,
-            Fix = Fixes.MissingNine,
+            Fix = Fixes.MissingNine.ToString(),
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("source", figure.Told.Source),
         }.In(analysis);
     }
@@ -130,5 +121,5 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
             ? analysis.Index.Components[c].Name
             : _target.Domains.FirstOrDefault(d => d.Id == nodeId)?.Name ?? nodeId;
 
-    private static string Percent(double percent) => percent.ToString("0.#####", CultureInfo.InvariantCulture) + " %";
+    private static string Percent(double percent) => percent.ToString("0.#####", CultureInfo.InvariantCulture) + "%";
 }

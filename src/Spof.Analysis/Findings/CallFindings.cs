@@ -25,7 +25,11 @@ internal sealed class CallFindings(TargetAnalysis analysis)
             .Concat(new EndlessCalls(this).FindingsFrom(entryPoints));
     }
 
-    public string NameOf(int component) => _index.Components[component].Name;
+    public string NameOf(int component) => _index.Services.GetName(IdOf(component));
+
+    /// <summary>Returns the name of the service that receives the requests of an entry point.</summary>
+    public string NameOf(EntryPoint entryPoint) =>
+        _index.Services.GetImpact([entryPoint.ComponentId]).FirstOrDefault()?.Name ?? entryPoint.Name;
 
     public string IdOf(int component) => _index.Components[component].Id;
 
@@ -53,8 +57,8 @@ internal sealed class CallFindings(TargetAnalysis analysis)
             .Aggregate(Confidence.VeryHigh, Confidences.Weakest);
         var tier = entryPoints.Min(e => e.Tier);
         var judged =
-            level < FindingLevel.Warning ? JudgedLevel.Note("that it comes to this is not proven")
-            : tier > Levels.LeastCritical ? JudgedLevel.Note($"the most critical entry point is of tier {tier}")
+            level < FindingLevel.Warning ? JudgedLevel.Note("the scanned files do not prove it")
+            : tier > Levels.LeastCritical ? JudgedLevel.Note($"the most critical entry point has tier {tier}")
             : confidence < Confidence.Medium ? JudgedLevel.Note(Levels.LowConfidence)
             : JudgedLevel.Warning($"it is proven for an entry point of tier {tier}");
         return new FindingDraft
@@ -63,7 +67,7 @@ internal sealed class CallFindings(TargetAnalysis analysis)
             Level = judged,
             Message = message,
             NodeId = node.Id,
-            NodeName = node.Name,
+            NodeName = NameOf(component),
             EntryPoints = entryPoints,
             Stops = false,
             Chain = [.. hops.SelectMany(EvidenceOf).Distinct()],
@@ -79,10 +83,6 @@ internal sealed class CallFindings(TargetAnalysis analysis)
     }
 
     public static string Number(double number) => number.ToString("0.###", CultureInfo.InvariantCulture);
-
-    /// <summary>Names of entry points in quotes, such as "'shop' and 2 more".</summary>
-    public static string Names(IReadOnlyList<EntryPoint> entryPoints) =>
-        $"'{entryPoints[0].Name}'{(entryPoints.Count == 1 ? "" : $" and {entryPoints.Count - 1} more")}";
 
     /// <summary>Where retries and times are set; where nobody sets them, the call itself.</summary>
     public static IEnumerable<Evidence> EvidenceOf(ComponentCall hop) =>

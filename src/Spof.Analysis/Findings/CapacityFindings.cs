@@ -69,9 +69,9 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
             RuleId = isCascading ? Cascading : Survivors,
             Level =
                 entryPoints.Length == 0
-                    ? JudgedLevel.Note("no entry point stops because of it")
+                    ? JudgedLevel.Note("it takes down no entry point")
                     : Levels.OfOverload(cascade.Loss.Class, cascade.Verdict, entryPoints.Min(e => e.Tier), confidence),
-            Message = Message(cascade, component, name, entryPoints),
+            Message = DescribeProblem(cascade, component, name),
             NodeId = node,
             NodeName = name,
             RankedAs = cascade.Loss.Class,
@@ -82,7 +82,7 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
             Witness = cascade.Witness,
             Confidence = confidence,
             Verdict = cascade.Verdict,
-            Fix = isCascading ? Fixes.CascadingLoad : Fixes.Overload,
+            Fix = (isCascading ? Fixes.CascadingLoad : Fixes.Overload) + DescribeDetails(cascade, component),
             Discriminator = "capacity",
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("class", "capacity")
@@ -90,31 +90,34 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
         }.In(analysis);
     }
 
-    private string Message(Cascade cascade, Component? component, string name, EntryPoint[] stops)
+    private string DescribeProblem(Cascade cascade, Component? component, string name)
     {
-        var lost =
-            component is null ? $"{cascade.Loss.Class.ToString().ToLowerInvariant()} '{name}'"
-            : component.Instances.Min > 1 ? $"one of {component.Instances.Min} instances of '{name}'"
-            : $"'{name}'";
-        var first =
-            stops.Length == 0
-                ? $"Losing {lost} {(cascade.Verdict == Verdict.Certain ? "overloads" : "may overload")} what is left; no entry point stops because of it."
-                : Messages.Losing(
-                    lost,
-                    cascade.Modes,
-                    cascade.Verdict,
-                    [.. stops.Select(e => e.Name)],
-                    _target.EntryPoints.Length
-                );
-        var steps = cascade.Steps.Select(s =>
-            $"{(s.Round == 1 ? "" : "then ")}'{evidence.ComponentOf(s.ComponentId)!.Name}' gets {Math.Ceiling(s.Utilisation * 100)} % on {Messages.Instances(s.Instances)}"
-        );
-        var when = cascade.Verdict == Verdict.Certain ? "What" : "With the instances at the target of their autoscaler, what";
-        var before =
-            cascade.Verdict == Verdict.Certain
-                ? analysis.Assessment.Capacity!.Groups.FirstOrDefault(g => g.ComponentId == component?.Id)?.Utilisation
-                : null;
-        return $"{first} {when} is left cannot carry the load: {Messages.Names([.. steps])}."
-            + (before > 1 ? $" It is overfull before anything is lost: {Math.Ceiling(before.Value * 100)} %." : "");
+        var lost = component switch
+        {
+            null => $"{cascade.Loss.Class.ToString().ToLowerInvariant()} '{name}'",
+            { Instances.Min: > 1 } => $"one of {component.Instances.Min} instances of '{name}'",
+            _ => $"'{name}'",
+        };
+        var first = cascade.Steps[0];
+        var overloaded = first.ComponentId == component?.Id ? "the rest" : $"'{evidence.ComponentOf(first.ComponentId)!.Name}'";
+        var verb = cascade.Verdict == Verdict.Certain ? "overloads" : "may overload";
+        return $"Losing {lost} {verb} {overloaded} ({FormatLoad(first.Utilisation)}).";
     }
+
+    private string DescribeDetails(Cascade cascade, Component? component)
+    {
+        var steps = cascade.Steps.Select(s =>
+            $"'{evidence.ComponentOf(s.ComponentId)!.Name}' at {FormatLoad(s.Utilisation)} on {Messages.Instances(s.Instances)}"
+        );
+        var details = $" Overloaded, in this order: {Phrases.List(steps)}.";
+        if (cascade.Verdict != Verdict.Certain)
+        {
+            return details + " This assumes that the instances run at the target of their autoscaler.";
+        }
+
+        var before = analysis.Assessment.Capacity!.Groups.FirstOrDefault(g => g.ComponentId == component?.Id)?.Utilisation;
+        return before > 1 ? $"{details} It is already overloaded without a failure ({FormatLoad(before.Value)})." : details;
+    }
+
+    private static string FormatLoad(decimal utilization) => $"{Math.Ceiling(utilization * 100)}% load";
 }

@@ -20,23 +20,23 @@ internal sealed class CodeLevels(SystemModel system)
         {
             _ when finding.Properties.ContainsKey(CodeFinding.LevelStated) => new(
                 finding.Level,
-                "the severity that an .editorconfig or the project gives the rule"
+                "an .editorconfig or the project sets this severity"
             ),
-            { IsReplicated: true } => JudgedLevel.Warning("several instances run already"),
+            { IsReplicated: true } => JudgedLevel.Warning("several instances already run"),
             { Level: FindingLevel.Warning } when WhyMinor(finding) is { } reason => JudgedLevel.Note(reason),
-            _ => new(finding.Level, "the severity of the rule, or the one that an .editorconfig gives it"),
+            _ => new(finding.Level, "it is the severity of the rule, or an .editorconfig sets it"),
         };
 
     private string? WhyMinor(CodeFinding finding) =>
         finding.RuleId switch
         {
             "SPOF3001" or "SPOF3006" when _callers[finding.NodeId].ToArray() is [EntryKind.Background] =>
-                "only work in the background calls it",
+                "only background work calls it",
             "SPOF2006" when SideFolders.PurposeOf(finding.Evidence[0].At.Path) == Purpose.Example =>
-                "a sample does so to run without a server",
+                "a sample uses it to run without a server",
             "SPOF5002" when !system.IsProductionRead && system.Gaps.Any(g => g.Deploys is not null) =>
-                "what deploys the program is not read, so nothing shows that a probe asks",
-            "SPOF5002" when finding.IsUnprobed => "what deploys the program has no probe that asks a path",
+                "the deployment was not read, so no probe is known",
+            "SPOF5002" when finding.IsUnprobed => "the deployment has no HTTP probe",
             _ => null,
         };
 }

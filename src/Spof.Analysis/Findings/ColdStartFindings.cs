@@ -91,14 +91,14 @@ internal sealed class ColdStartFindings
         var level =
             confidence < Confidence.Medium ? JudgedLevel.Note(Levels.LowConfidence)
             : stopped.Any(e => e.Tier <= Levels.LeastCritical)
-                ? JudgedLevel.Warning("it keeps an entry point of tier 0 or 1 from starting")
-            : JudgedLevel.Note("no entry point that it keeps from starting is of tier 0 or 1");
+                ? JudgedLevel.Warning("it blocks the startup of an entry point of tier 0 or 1")
+            : JudgedLevel.Note("it blocks the startup of no entry point of tier 0 or 1");
         return new FindingDraft
         {
             RuleId = RuleId,
             Level = level,
             Message =
-                $"{Messages.Names([.. components.Select(c => $"'{c.Name}'")])} need each other to start: after a full stop none of them comes up by itself.",
+                $"{Messages.Names([.. components.Select(c => $"'{c.Name}'")])} require each other at startup. After a full shutdown, none of them can start.",
             NodeId = string.Join('+', components.Select(c => c.Id)),
             NodeName = string.Join(" and ", components.Select(c => c.Name)),
             Modes = [Mode.Start],
@@ -108,7 +108,7 @@ internal sealed class ColdStartFindings
             Chain = chain,
             Witness = [components[0].Id],
             Confidence = confidence,
-            Fix = Fixes.ColdStart,
+            Fix = Fixes.ColdStart.ToString(),
         }.In(_analysis);
     }
 }

@@ -14,17 +14,16 @@ internal sealed class DrainFindings(TargetAnalysis analysis)
         new FindingDraft
         {
             RuleId = "SPOF7008",
-            Level = JudgedLevel.Note("a blocked drain stops nothing by itself"),
+            Level = JudgedLevel.Note("a blocked drain causes no outage by itself"),
             Message =
-                $"The disruption budget of '{component.Name}' ({budget.Text}) {(component.Instances.Max == 1 ? "never lets its only instance" : "lets none of its instances")} go: each "
-                + "drain of a node that runs one hangs, and with it the upgrade of the cluster, until somebody forces it.",
+                $"The PodDisruptionBudget of '{component.Name}' ({budget.Text}) allows no eviction. Node drains and cluster upgrades hang.",
             NodeId = component.Id,
             NodeName = component.Name,
             Stops = false,
             Chain = [component.Evidence[0], budget],
             Witness = [component.Id],
             Confidence = Confidence.VeryHigh,
-            Fix = component.Instances.Max == 1 ? Fixes.BudgetOfOne : Fixes.Budget,
+            Fix = (component.Instances.Max == 1 ? Fixes.BudgetOfOne : Fixes.Budget).ToString(),
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "drain"),
         }.In(analysis);
 }

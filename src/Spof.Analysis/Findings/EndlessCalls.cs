@@ -6,8 +6,8 @@ namespace Spof.Analysis.Findings;
 internal sealed class EndlessCalls(CallFindings findings)
 {
     private const string Fix =
-        "Give the call a time limit that fits its caller, or set one where requests come in, which bounds all that is behind it. A limit below what the "
-        + "slowest good answer needs makes an outage of its own.";
+        "Set a timeout on the call. A request timeout where requests arrive also limits every call behind it. A timeout below the "
+        + "slowest successful response causes an outage of its own.";
 
     /// <summary>One for each pair of caller and called.</summary>
     public IEnumerable<Finding> FindingsFrom(IReadOnlyList<EntryCalls> entryPoints) =>
@@ -23,8 +23,7 @@ internal sealed class EndlessCalls(CallFindings findings)
             hop.From,
             "endless/" + findings.IdOf(hop.To),
             entryPoints,
-            $"Nothing ends a call of '{findings.NameOf(hop.From)}' to '{findings.NameOf(hop.To)}' when the answer does not come, and nothing before it on the way "
-                + $"from {CallFindings.Names(entryPoints)} does: when it hangs, all that wait for it hang too.",
+            $"'{findings.NameOf(hop.From)}' calls '{findings.NameOf(hop.To)}' without a timeout, and no caller has one. If it hangs, requests to '{findings.NameOf(entryPoints[0])}' hang too.",
             Fix,
             [hop]
         );

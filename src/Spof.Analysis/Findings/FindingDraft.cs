@@ -24,6 +24,7 @@ internal sealed record FindingDraft
 
     public required string NodeName { get; init; }
 
+    /// <summary>The problem. <see cref="Messages.Complete"/> adds the consequence of a failure, and the action.</summary>
     public required string Message { get; init; }
 
     public required string Fix { get; init; }
@@ -43,6 +44,9 @@ internal sealed record FindingDraft
 
     /// <summary>Those that it is about, which decide how much it matters.</summary>
     public IReadOnlyCollection<EntryPoint> EntryPoints { get; init; } = [];
+
+    /// <summary>Ids of further components that are down, such as the routes of services that are no entry points.</summary>
+    public IEnumerable<string> DownComponents { get; init; } = [];
 
     /// <summary>False where they are concerned, and do not stop.</summary>
     public bool Stops { get; init; } = true;
@@ -67,7 +71,7 @@ internal sealed record FindingDraft
     public Finding In(TargetAnalysis analysis)
     {
         var target = analysis.Index.Target;
-        var finding = In(target);
+        var finding = In(target, analysis.Index.Services);
         if (Hit is null)
         {
             return finding;
@@ -83,14 +87,19 @@ internal sealed record FindingDraft
             ? finding
             : finding with
             {
-                Message = Class is null ? Message : Message + Messages.MayStop(possible) + Messages.Open(target, open),
                 Survives = FirstOthers(target.EntryPoints, Hit, open),
                 SurvivesCount = finding.SurvivesCount - open.Length,
                 NotKnown = [.. possible.Select(e => e.Id).Concat(open.Select(o => o.EntryPointId)).Take(SurvivorsNamed)],
             };
     }
 
-    private Finding In(DeploymentTarget target) =>
+    private Finding In(DeploymentTarget target, ServiceMap services)
+    {
+        var impact = services.GetImpact(EntryPoints.Select(e => e.ComponentId).Concat(DownComponents));
+        return CreateFinding(target, impact, services.GetShare(impact));
+    }
+
+    private Finding CreateFinding(DeploymentTarget target, ImmutableArray<ServiceImpact> impact, double share) =>
         new()
         {
             RuleId = RuleId,
@@ -104,6 +113,7 @@ internal sealed record FindingDraft
             Class = Class,
             Modes = Modes,
             Nodes = Nodes,
+            Services = impact,
             Stops = Stops ? [.. EntryPoints.Select(e => e.Id)] : [],
             Survives = Hit is null ? [] : FirstOthers(target.EntryPoints, Hit, []),
             SurvivesCount = Hit is null ? 0 : target.EntryPoints.Length - Hit.Count,
@@ -121,8 +131,7 @@ internal sealed record FindingDraft
             Rank = Ranks.RankOfFinding(
                 Level.Level,
                 EntryPoints.Select(e => e.Tier).DefaultIfEmpty(LeastTier).Min(),
-                EntryPoints.Count,
-                target.EntryPoints.Length,
+                share,
                 RankedAs ?? Class,
                 Confidence,
                 target.Role

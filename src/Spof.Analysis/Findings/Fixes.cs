@@ -1,195 +1,254 @@
 namespace Spof.Analysis.Findings;
 
-/// <summary>What to do about a finding, by kind of component and cause. Every text names the risk of its own advice.</summary>
+/// <summary>
+/// The fixes that findings and advice share. <see cref="Remedy.Change"/> is one short sentence that fits into a message;
+/// <see cref="Remedy.Caution"/> gives the details and the risks of the change.
+/// </summary>
 internal static class Fixes
 {
-    public const string PrimaryWithoutFailover =
-        "Let a standby take over by itself (an operator, a managed service with failover, or Patroni with a quorum of three) and point "
-        + "writers to an address that follows the primary. Without a quorum both copies may take writes after a network split, and an "
-        + "asynchronous standby lacks the last of them.";
+    private const string AsynchronousStandby = "An asynchronous standby can lose the last writes.";
+    private const string SplitBrain = "Without a quorum, both copies can accept writes after a network partition.";
+    private const string ConcurrentInstances = "Check that timers, migrations and locks are safe with two instances.";
 
-    public const string ManualFailover =
-        "Let the standby be promoted without a person (an operator, a managed service with automatic failover, or a quorum of three "
-        + "that elects a primary). Until then keep the runbook short and rehearsed. Automatic failover without a quorum can leave two "
-        + "primaries.";
+    public static readonly Remedy AutomaticFailover = new(
+        "Enable automatic failover.",
+        "Use an operator, a managed service, or a quorum of three that elects the primary, and connect writers to an address "
+            + $"that follows the primary. {SplitBrain} {AsynchronousStandby}"
+    );
 
-    public const string EveryInstanceNeeded =
-        "Lower the number of instances that are needed, or give each part of the data a replica of its own. More instances alone make it "
-        + "worse: each one is needed.";
+    public static readonly Remedy EveryInstanceNeeded = new(
+        "Give each shard a replica, or require fewer instances.",
+        "More instances alone make an outage more likely, because each one is required."
+    );
 
-    public const string AskSentinels =
-        "Where sentinels watch them, name the sentinels instead, with 'serviceName': they know which member is the primary.";
+    public static readonly Remedy WholeCluster = new(
+        "Connect to the cluster address, or list all members.",
+        "A client that tries the members in order waits for its connection timeout each time, so keep that timeout short."
+    );
 
-    public const string OneMemberNamed =
-        "Name the cluster's own address or all its members in the connection of each caller, so that another one is asked when this one is away. A client that asks the first "
-        + "member at every connection waits for its time limit each time: keep that short.";
+    public static readonly Remedy Sentinels = WholeCluster with
+    {
+        Caution = "If sentinels monitor the members, list the sentinels and set 'serviceName'. They report the current primary.",
+    };
 
-    public const string UnknownReplication =
-        "Show that the instances replicate and take over from each other: an operator's resource, clustering variables, or 'nodes' with "
-        + "'failover' in spof.yml. If they do not, they hold different data, and each of them is a single point of failure.";
+    public static readonly Remedy MongoDbCluster = WholeCluster with
+    {
+        Caution = "Remove 'directConnection' first. With it, the driver accepts only one host.",
+    };
 
-    public const string LowerBound =
-        "Let it never run fewer than two instances (the autoscaler's minimum, or the variant that asks for one) and spread them over hosts "
-        + "and zones. Check first that no state lives in the process and that two at once do no harm (timers, migrations, locks).";
+    public static readonly Remedy UnknownReplication = new(
+        "Configure replication, or set nodes[].failover in spof.yml.",
+        "An operator resource or clustering variables also show replication. Instances that do not replicate hold different "
+            + "data, and each is a single point of failure."
+    );
 
-    public const string Overload =
-        "Run more instances, so many that the others carry the load after a loss: for a load of k instances at least k + 1, and with n zones n ÷ (n − 1) "
-        + "times the capacity. Or let each instance take more. An autoscaler comes too late for the moment of the loss; keep the room free.";
+    public static readonly Remedy UnknownInstances = new(
+        "Set nodes[].replicas in spof.yml, and run at least two.",
+        "The scanned files do not show how many instances run."
+    );
 
-    public const string CascadingLoad =
-        "Size each alternative so that it carries the whole load alone, or let callers shed what does not fit (a limit of requests, a "
-        + "reduced answer) instead of passing it on. Retries against an overloaded alternative add to its load.";
+    public static readonly Remedy LowerBound = new(
+        "Raise the minimum to two instances.",
+        $"Change the minimum of the autoscaler, or the variant that runs one instance. {ConcurrentInstances}"
+    );
 
-    public const string StartUp =
-        "Let the service start without it: connect on first use, retry with a delay, and report 'not ready' instead of ending. A start "
-        + "that goes on without its data must not answer as if it had it.";
+    public static readonly Remedy Replicas = new("Run two instances on different hosts.", ConcurrentInstances);
 
-    public const string NeedNotShown =
-        "Find out first whether the entry points can do without it: on the way to it, only an address in the settings of a caller speaks for the need. If they "
-        + "cannot: ";
+    public static readonly Remedy ReplicasOverZones = new("Run two instances in different zones.", ConcurrentInstances);
 
-    public const string VolumeFirst = "Give it a persistent volume first: without one its data ends with the container. ";
+    public static readonly Remedy Overload = new(
+        "Run more instances.",
+        "A load that needs k instances requires at least k + 1. With n zones, provide n ÷ (n − 1) times the capacity. An "
+            + "autoscaler reacts too late for the moment of the failure."
+    );
 
-    public const string VolumeOfOneHost =
-        "Move the data from the volume to a database server or an object store. Only one host can attach that volume (ReadWriteOnce), so an instance on another host "
-        + "would never start; until then, keep a backup of it.";
+    public static readonly Remedy CascadingLoad = new(
+        "Size each alternative for the whole load, or shed load.",
+        "A rate limit or a reduced response keeps the excess from moving on. Retries add to the load of an overloaded alternative."
+    );
 
-    public const string OnlyCopy =
-        "Run a replica of it that takes over by itself, and let both write their data to a persistent volume: who uses it has no other place to read from. An asynchronous "
-        + "replica lacks the last writes, and data on disk is as old as its last snapshot.";
+    public static readonly Remedy StartWithout = new(
+        "Let services start without it, and connect on first use.",
+        "Retry with a delay, and report 'not ready' instead of exiting. A service must not serve data that it has not loaded."
+    );
 
-    public const string Pair =
-        "Keep the two apart so that one event does not take both: different hosts and zones, different maintenance windows, different "
-        + "vendors. Two of one kind still share their version, image and configuration.";
+    public static readonly Remedy UnconfirmedDependency = new(
+        "Check whether its callers require it.",
+        "Only an address in the configuration of a caller indicates the dependency."
+    );
 
-    public const string PairOfThirdParties =
-        "Choose a fallback from a different vendor and network, or add an answer that needs neither (a queue, a cached or reduced "
-        + "answer). A fallback that is never exercised tends not to work: send it a share of the traffic.";
+    public static readonly Remedy VolumeOfOneHost = new(
+        "Move the data from the volume to a database or object store.",
+        "Only one host can attach a ReadWriteOnce volume, so an instance on another host cannot start. Then place the instances "
+            + "on different hosts."
+    );
 
-    public const string Update =
-        "Replace the instances a few at a time (strategy RollingUpdate with maxUnavailable below the number of instances) and let a readiness "
-        + "probe hold the new version back until it answers. Old and new version then run side by side: messages and tables must fit both.";
+    public static readonly Remedy Standby = new(
+        "Add a standby with automatic failover.",
+        $"Use a connection string that follows the primary. A standby on the same host or volume adds nothing. {AsynchronousStandby}"
+    );
 
-    public const string Budget =
-        "State 'maxUnavailable: 1' in its place: then one instance at a time may move, however many there are. Where the others cannot carry the load "
-        + "without it, run one more.";
+    public static readonly Remedy OnlyCopy = new(
+        "Add a replica with automatic failover and persistence.",
+        $"It holds the only copy of its data, so both instances need a persistent volume. {AsynchronousStandby}"
+    );
 
-    public const string BudgetOfOne =
-        "Run two instances and state 'maxUnavailable: 1'. A budget cannot keep a single instance up: while that is all there is, delete it, so that a drain "
-        + "moves the instance at a time of your choice.";
+    public static readonly Remedy ManagedStandby = new(
+        "Enable a standby in a second zone at its provider.",
+        "Providers call this multi-AZ or zone-redundant. Connect to the address that follows the primary, with a client that "
+            + $"reconnects. A backup is not redundancy. {AsynchronousStandby}"
+    );
 
-    public const string ColdStart =
-        "Let one of them start without the other: connect on first use and retry, or take what it needs at start from a place of its own. "
-        + "Until then keep a runbook that says which one is started by hand, and how.";
+    public static readonly Remedy Quorum = new(
+        "Run three members with replicated data.",
+        "List all members in the connection. Queues, topics and indexes that are not replicated are still lost with their member."
+    );
 
-    public const string MissedTarget =
-        "Make redundant what costs most downtime, or let the entry point go on without it. Where the estimate rests on defaults, state what "
-        + "you have measured under 'nodes' in spof.yml first. A target that nobody pays for is better lowered than missed.";
+    public static readonly Remedy CacheFallback = new(
+        "Treat a cache error as a miss, with a short timeout.",
+        "This is safe only for data that has another source. That source then carries the full load, so check that it can."
+    );
 
-    public const string MissingNine =
-        "Let callers go on without it for a while (a queue, a cached or reduced answer), add a second one, or choose a plan that promises "
-        + "more. A promise is a threshold for refunds and no measurement: state what you have measured under 'nodes' in spof.yml.";
+    public static readonly Remedy Fallback = new(
+        "Add a fallback (queue or cached response).",
+        "A queue must not repeat payments. Test the fallback regularly."
+    );
 
-    public const string LowerTier =
-        "Let the entry point go on without it (a queue, a cached or reduced answer), or run it as what needs it: the same tier, on-call duty and care with "
-        + "changes. More instances do not help against a team that may take it away.";
+    public static readonly Remedy SecondProvider = new(
+        "Fail over to a second provider.",
+        "Providers differ in limits and behavior, so send the second one a share of the traffic."
+    );
 
-    private const string Host =
-        "Spread the instances over hosts (required anti-affinity or a topology spread constraint with DoNotSchedule). Hard "
-        + "rules leave instances pending when hosts are short.";
+    public static readonly Remedy Pair = new(
+        "Run them on different hosts and zones.",
+        "Also use different maintenance windows. Two instances of one kind still share their version, image and configuration."
+    );
 
-    private const string Zone =
-        "Spread the instances over zones, at least two and for a quorum three, and check that volumes and load balancers may follow. Traffic "
-        + "between zones costs money and adds latency.";
+    public static readonly Remedy PairOfThirdParties = new(
+        "Add a fallback that needs neither.",
+        "Use a queue or a cached response, or choose vendors that share no network. Send the fallback a share of the traffic."
+    );
 
-    private const string Region =
-        "Decide whether a region may take the system down. If not, run a second one with replicated data and traffic that moves by itself. "
-        + "Asynchronous replication between regions can lose the last writes.";
+    public static readonly Remedy RollingUpdate = new(
+        "Use a rolling update.",
+        "Set the strategy RollingUpdate with maxUnavailable below the replica count, and add a readiness probe. Two versions then "
+            + "run side by side, so messages and tables must be compatible with both."
+    );
 
-    private const string ComposeHost =
-        "Run the system where several hosts share it (Kubernetes, Docker Swarm): Compose runs a project on one. Or accept that it "
-        + "stops with its host: more containers on the same host do not help.";
+    public static readonly Remedy Budget = new(
+        "Set 'maxUnavailable: 1'.",
+        "One instance at a time can then move. If the others cannot carry the load, run one more."
+    );
 
-    public const string OneComposeHost =
-        "On the one host of a Compose project both still stop with it, so run what must not stop where several hosts share it (Kubernetes, Docker Swarm). ";
+    public static readonly Remedy BudgetOfOne = new(
+        "Run two instances and set 'maxUnavailable: 1'.",
+        "A PodDisruptionBudget cannot keep a single instance up. Until there are two, delete it so that drains can finish."
+    );
 
-    public const string ComposeWorkload =
-        "Run at least two instances behind one address. "
-        + OneComposeHost
-        + "Check first that no state lives in the process and that two at once do no harm "
-        + "(timers, migrations, locks).";
+    public static readonly Remedy ColdStart = new(
+        "Let one of them start without the other.",
+        "Connect on first use and retry. Until then, keep a runbook that says which one to start manually, and how."
+    );
 
-    private const string ForeignStore =
-        "Ask its provider for a standby in a second zone with automatic failover (multi-AZ, zone-redundant), and connect to the address "
-        + "that follows the primary, with a client that reconnects. A restored backup is repair, not redundancy, and an asynchronous "
-        + "standby lacks the last writes.";
+    public static readonly Remedy MissedTarget = new(
+        "Add redundancy or a fallback there.",
+        "Start with the component that causes the most downtime. If the estimate uses default figures, first set measured ones "
+            + "under 'nodes' in spof.yml."
+    );
 
-    public const string StateMovesFirst =
-        "Until the state is moved, a second instance gives other answers than the first. The store then needs a standby of its own.";
+    public static readonly Remedy MissingNine = new(
+        "Add a fallback or redundancy.",
+        "A plan with a higher SLA also helps. An SLA is a refund threshold, so set measured figures under 'nodes' in spof.yml."
+    );
 
-    /// <summary>What has to happen before a second instance helps: it would not see the state of the first one.</summary>
-    public static string MoveState(string state) => $"Move {state} to a shared store";
+    public static readonly Remedy LowerTier = new(
+        "Add a fallback, or raise its tier.",
+        "A higher tier means the same on-call duty and change control as its callers. More instances do not prevent planned downtime."
+    );
 
-    public static string OfDomain(FailureClass failureClass, TargetKind target) =>
+    public static readonly Remedy ComposeHost = new(
+        "Run the system on several hosts (Kubernetes, Docker Swarm).",
+        "Compose runs a project on one host, so more containers do not help. Alternatively, accept the risk."
+    );
+
+    /// <summary>Returns the fix for the failure of a host, zone or region.</summary>
+    public static Remedy GetDomainFix(FailureClass failureClass, TargetKind target) =>
         failureClass switch
         {
             FailureClass.Host or FailureClass.Zone when target == TargetKind.Compose => ComposeHost,
-            FailureClass.Host => Host,
-            FailureClass.Zone => Zone,
-            _ => Region,
+            FailureClass.Host => new(
+                "Spread the instances over hosts.",
+                "Use required anti-affinity, or a topology spread constraint with DoNotSchedule. Such rules leave pods pending "
+                    + "when there are too few hosts."
+            ),
+            FailureClass.Zone => new(
+                "Spread the instances over zones.",
+                "Use at least two zones, and three for a quorum. Check that volumes and load balancers support them. Traffic "
+                    + "between zones adds cost and latency."
+            ),
+            _ => new(
+                "Add a second region, or accept the risk.",
+                "A second region needs replicated data and automatic traffic failover. Asynchronous replication can lose the last writes."
+            ),
         };
 
-    /// <summary>What to do about an outside host: a store that others run is still a store, and no payment provider.</summary>
-    public static string OfOutsideHost(Component component) =>
-        component.StoreBehind is null ? OfSingleInstance(ComponentKind.ThirdParty) : ForeignStore;
-
-    public static string OfSingleInstance(ComponentKind kind) =>
+    /// <summary>Returns the usual fix for a component of this kind that runs one instance.</summary>
+    public static Remedy GetSingleInstanceFix(ComponentKind kind) =>
         kind switch
         {
-            ComponentKind.Database =>
-                "Add a standby with automatic failover, and a connection string that follows it. A standby on the same host or volume adds "
-                    + "nothing, and an asynchronous one lacks the last writes.",
-            ComponentKind.Cache =>
-                "Let callers go on without it (short timeout, an error counts as a miss), or run replicas with automatic failover. Without the "
-                    + "cache the store behind it carries the full load: check that it can.",
-            ComponentKind.Broker =>
-                "Run three members with replicated queues or topics (quorum queues), and list them all in the connection; of a managed broker, take the "
-                    + "form that is replicated over zones or regions. A cluster whose queues are not replicated still loses those of a lost member.",
-            ComponentKind.ObjectStore =>
-                "Use a replicated store (erasure coding over at least four nodes, or a managed service). Deleting or overwriting is replicated "
-                    + "too, so keep versions or backups.",
-            ComponentKind.SearchEngine =>
-                "Run three nodes that may be master, with at least one replica of each index. Two nodes cannot form a majority.",
-            ComponentKind.Coordination =>
-                "Run three or five members on different hosts and zones. An even number adds cost without tolerating more.",
-            ComponentKind.LoadBalancer or ComponentKind.Gateway =>
-                "Run two behind a floating address, or use the platform's load balancer. Both take the same configuration, so roll a change out "
-                    + "to one first.",
-            ComponentKind.Dns =>
-                "Use at least two name servers in different networks. Long record lifetimes delay every later move.",
-            ComponentKind.ThirdParty =>
-                "Add a fallback for when it is away: a second provider, a queue that retries later, or a reduced answer. A second provider "
-                    + "differs in limits and semantics and must be exercised; a queue must not repeat payments.",
-            ComponentKind.IdentityProvider =>
-                "Run two instances on a replicated store, and let callers validate tokens with cached keys. Cached keys delay the effect of a "
-                    + "revocation.",
-            ComponentKind.SecretStore =>
-                "Run it replicated, and let services keep what they read at start. Kept secrets go stale when they are rotated.",
-            ComponentKind.Volume =>
-                "Use replicated storage or a store that replicates by itself. A volume bound to one zone still goes with its zone.",
-            ComponentKind.Node =>
-                "Run at least two nodes and spread the instances over them. Check that the one that stays can carry the load.",
-            ComponentKind.Network =>
-                "Double the device or gateway, one a zone. Routes must fail over by themselves, or the second one stays unused.",
-            ComponentKind.Scheduler =>
-                "Run two with leader election, and make jobs safe to run twice: after a change of leader one may.",
-            ComponentKind.Route => "Add a second backend to the route.",
-            _ =>
-                "Run at least two instances, spread over hosts and zones. Check first that no state lives in the process and that two "
-                    + "at once do no harm (timers, migrations, locks).",
+            ComponentKind.Database => Standby,
+            ComponentKind.Cache => CacheFallback,
+            ComponentKind.Broker or ComponentKind.SearchEngine or ComponentKind.Coordination => Quorum,
+            ComponentKind.ThirdParty => Fallback,
+            ComponentKind.ObjectStore => new(
+                "Use a replicated or managed object store.",
+                "Erasure coding needs at least four nodes. Deletions are replicated too, so keep versions or backups."
+            ),
+            ComponentKind.LoadBalancer or ComponentKind.Gateway => Replicas with
+            {
+                Caution = "Both instances use the same configuration, so roll out a change to one of them first.",
+            },
+            ComponentKind.Dns => new("Use two name servers in different networks.", "A long TTL delays every later move."),
+            ComponentKind.IdentityProvider => new(
+                "Run two instances on a replicated database.",
+                "Let callers validate tokens with cached keys. Cached keys delay the effect of a revocation."
+            ),
+            ComponentKind.SecretStore => new(
+                "Add a replica with automatic failover.",
+                "Let services cache the secrets that they read at startup. Cached secrets become stale when they are rotated."
+            ),
+            ComponentKind.Volume => new(
+                "Use replicated storage.",
+                "A volume in one zone is still unavailable when that zone fails."
+            ),
+            ComponentKind.Node => new(
+                "Run at least two nodes.",
+                "Spread the instances over the nodes, and check that one node can carry the load."
+            ),
+            ComponentKind.Network => new(
+                "Run one in each zone.",
+                "Routes must fail over automatically, or the second one stays unused."
+            ),
+            ComponentKind.Scheduler => new(
+                "Run two instances with leader election.",
+                "A job can run twice after a leader change, so make jobs idempotent."
+            ),
+            ComponentKind.Route => new("Add a second backend to the route."),
+            _ => Replicas,
         };
 
-    /// <summary>How starts do without a component, where no change of code helps; else null.</summary>
-    public static Remedy? OfStartOutsideOfCode(DeploymentTarget target, string id) =>
-        target.Dependencies.FirstOrDefault(d => d.StartFix is not null && d.Targets.Contains(id))?.StartFix;
+    /// <summary>Returns the fix for a dependency that only startup requires. Some platforms need a setting instead of a code change.</summary>
+    public static Remedy GetStartupFix(DeploymentTarget target, string id) =>
+        target.Dependencies.FirstOrDefault(d => d.StartFix is not null && d.Targets.Contains(id))?.StartFix ?? StartWithout;
+
+    /// <summary>Returns the fix for callers that connect to one member of a cluster.</summary>
+    public static Remedy GetClusterFix(Component member, Component cluster)
+    {
+        if (member.Technology == Libraries.Server.MongoDb.Product)
+        {
+            return MongoDbCluster;
+        }
+
+        return cluster.Kind == ComponentKind.Cache ? Sentinels : WholeCluster;
+    }
 }

@@ -63,8 +63,6 @@ internal sealed class Impacts
 
     public ImmutableArray<EntryPoint> StoppedEntryPoints => ImmutableArray.CreateRange(Stopped, e => _entryPoints[e]);
 
-    public ImmutableArray<string> StoppedNames => ImmutableArray.CreateRange(Stopped, e => _entryPoints[e].Name);
-
     /// <summary>The most critical tier that stops.</summary>
     public int Tier => Stopped.Min(e => _entryPoints[e].Tier);
 
@@ -101,7 +99,7 @@ internal sealed class Impacts
             {
                 Level = leading.Level with
                 {
-                    Reason = $"{leading.Level.Reason} (judged by '{_entryPoints[leading.Impact.EntryPoint].Name}')",
+                    Reason = $"{leading.Level.Reason} (entry point '{_entryPoints[leading.Impact.EntryPoint].Name}')",
                 },
             };
     }

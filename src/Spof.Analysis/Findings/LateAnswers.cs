@@ -6,8 +6,8 @@ namespace Spof.Analysis.Findings;
 internal sealed class LateAnswers(CallFindings findings)
 {
     private const string Fix =
-        "Let the inner call wait less: it needs fewer or shorter attempts, or the outer one more time. Pass the "
-        + "request's CancellationToken on, so that work nobody waits for ends. Too short an inner limit turns slow answers into errors.";
+        "Shorten the inner timeout. Use fewer or shorter attempts, or give the outer call more time. Pass the request's "
+        + "CancellationToken on, so that abandoned work stops. An inner timeout that is too short turns slow responses into errors.";
 
     /// <summary>
     /// One for each component in the middle, about the caller that gives up first. Where both times are defaults nobody has decided anything,
@@ -34,20 +34,25 @@ internal sealed class LateAnswers(CallFindings findings)
         var (outer, inner) = (conflict.Outer, conflict.Inner[0]);
         var name = findings.NameOf(outer.To);
         var seconds = CallFindings.Number(conflict.Seconds);
-        var longest = inner.Client!.TotalSeconds is { } total ? $"{CallFindings.Number(total)} s{Attempts(inner)}" : "any time";
+        var longest = inner.Client!.TotalSeconds is { } total
+            ? $"{CallFindings.Number(total)} s{Attempts(inner)}"
+            : "indefinitely";
         var others = conflict.Inner.Select(h => h.To).Distinct().Count() - 1;
         var defaults = new[] { outer.Client!.DefaultLimit, inner.Client.DefaultLimit }
             .OfType<string>()
-            .Select(d => $" ({d} is left at its default.)");
+            .Select(d => $" {d} has its default value.");
+        var alsoLate =
+            others == 0
+                ? ""
+                : $" The same applies to {Phrases.Count(others, "more dependency", "more dependencies")} of '{name}'.";
         return findings.Make(
             "SPOF7021",
             conflict.IsStated ? FindingLevel.Warning : FindingLevel.Note,
             outer.To,
             "timeouts",
             entryPoints,
-            $"'{findings.NameOf(outer.From)}' waits {seconds} s for '{name}', which may wait {longest} for '{findings.NameOf(inner.To)}'"
-                + $"{(others == 0 ? "" : $" and too long for {others} more")}: what it does after {seconds} s answers nobody.{string.Concat(defaults)}",
-            Fix,
+            $"'{findings.NameOf(outer.From)}' times out on '{name}' after {seconds} s, but '{name}' can wait {longest} for '{findings.NameOf(inner.To)}'. That work is wasted.",
+            Fix + alsoLate + string.Concat(defaults),
             [outer, inner]
         );
     }

@@ -20,7 +20,7 @@ internal static class Levels
     {
         if (verdict == Verdict.Possible)
         {
-            return JudgedLevel.Note("whether it stops anything depends on something unknown");
+            return JudgedLevel.Note("the outage depends on an unknown value");
         }
 
         if (confidence == Confidence.Low)
@@ -33,10 +33,10 @@ internal static class Levels
             FailureClass.Instance or FailureClass.ThirdParty => OfComponent(mode, tier, confidence),
             FailureClass.Host or FailureClass.Zone => tier <= LeastCritical
                 ? JudgedLevel.Warning(
-                    $"a {Word(failureClass)} is a warning at most, and this one stops an entry point of tier {tier}"
+                    $"a {Word(failureClass)} failure is at most a warning, and this one takes down an entry point of tier {tier}"
                 )
-                : JudgedLevel.Note($"a {Word(failureClass)} that stops an entry point of tier {tier} is a note"),
-            _ => JudgedLevel.Note($"a {Word(failureClass)} is a note at most"),
+                : JudgedLevel.Note($"a {Word(failureClass)} failure that takes down an entry point of tier {tier} is a note"),
+            _ => JudgedLevel.Note($"a {Word(failureClass)} failure is at most a note"),
         };
     }
 
@@ -44,30 +44,31 @@ internal static class Levels
     public static JudgedLevel OfOverload(FailureClass failureClass, Verdict verdict, int tier, Confidence confidence)
     {
         var level = OfSingle(failureClass, verdict, Mode.Read, tier, confidence);
-        return level.Level <= FindingLevel.Warning ? level : JudgedLevel.Warning("an overload is a warning at most");
+        return level.Level <= FindingLevel.Warning ? level : JudgedLevel.Warning("an overload is at most a warning");
     }
 
     public static JudgedLevel OfPair(int tier, Confidence confidence) =>
         confidence < Confidence.Medium ? JudgedLevel.Note(LowConfidence)
-        : tier == 0 ? JudgedLevel.Warning("a pair is a warning at most, and this one stops an entry point of tier 0")
-        : JudgedLevel.Note($"a pair that stops an entry point of tier {tier} is a note");
+        : tier == 0
+            ? JudgedLevel.Warning("a double failure is at most a warning, and this one takes down an entry point of tier 0")
+        : JudgedLevel.Note($"a double failure that takes down an entry point of tier {tier} is a note");
 
     private static JudgedLevel OfComponent(Mode mode, int tier, Confidence confidence)
     {
         if (tier == LastTier)
         {
-            return JudgedLevel.Note($"the entry point is of tier {tier}, the least critical");
+            return JudgedLevel.Note($"the entry point has tier {tier}, the least critical");
         }
 
         string[] missing =
         [
-            .. mode == Mode.Start ? new[] { "it only keeps an entry point from starting" } : [],
-            .. tier > LeastCritical ? new[] { $"the entry point is of tier {tier}" } : [],
+            .. mode == Mode.Start ? new[] { "it only blocks startup" } : [],
+            .. tier > LeastCritical ? new[] { $"the entry point has tier {tier}" } : [],
             .. confidence < Confidence.High ? new[] { "the confidence is medium" } : [],
         ];
         return missing.Length == 0
-            ? new JudgedLevel(FindingLevel.Error, $"it certainly stops an entry point of tier {tier}")
-            : JudgedLevel.Warning($"no error, because {string.Join(" and ", missing)}");
+            ? new JudgedLevel(FindingLevel.Error, $"it certainly takes down an entry point of tier {tier}")
+            : JudgedLevel.Warning($"not an error, because {string.Join(" and ", missing)}");
     }
 
     private static string Word(FailureClass failureClass) => failureClass.ToString().ToLowerInvariant();

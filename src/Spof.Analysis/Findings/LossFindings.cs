@@ -10,11 +10,18 @@ internal sealed class LossFindings
     /// <summary>Property of a finding whose cure is a setting: the kind of its <see cref="Weakness"/>.</summary>
     public const string Cause = "cause";
 
+    /// <summary>Property of a finding about the failure of a primary alone.</summary>
+    public const string OnlyPrimary = "onlyPrimary";
+
+    /// <summary>Property of a finding about a component of which every instance is required.</summary>
+    public const string OneOfSeveral = "oneOfSeveral";
+
     private readonly TargetAnalysis _analysis;
     private readonly DeploymentTarget _target;
     private readonly ImmutableArray<EntryPoint> _entryPoints;
     private readonly EvidenceChain _evidence;
-    private readonly ProcessState _state;
+    private readonly RedundancyFixes _redundancy;
+    private readonly AffectedEntryPoints _affected;
     private readonly ILookup<int, Dependency> _needs;
     private readonly Lazy<Needs> _reasons;
     private readonly ClusterMembers _members;
@@ -25,7 +32,8 @@ internal sealed class LossFindings
         _target = analysis.Index.Target;
         _entryPoints = _target.EntryPoints;
         _evidence = evidence;
-        _state = state;
+        _redundancy = new RedundancyFixes(analysis.Index, state);
+        _affected = new AffectedEntryPoints(analysis);
         _members = new ClusterMembers(analysis.Index);
         _reasons = new Lazy<Needs>(() => new Needs(analysis.Index));
         _needs = _target
@@ -126,55 +134,83 @@ internal sealed class LossFindings
         var component = _evidence.ComponentOf(nodeId)!;
         var onlyPrimary = impacts.All.All(i => i.Cut.Events[0].Role is not null);
         var isManual = onlyPrimary && component.Failover.Kind == FailoverKind.Manual;
-        var startOnly = impacts.Modes is [Mode.Start];
-        var lost = (onlyPrimary, failureClass, component.Instances.Min) switch
-        {
-            (true, _, _) => $"the primary of '{component.Name}'",
-            (_, FailureClass.ThirdParty, _) => $"the third party '{component.Name}'",
-            (_, _, > 1 and var n) => $"one of {n} instances of '{component.Name}'",
-            _ => $"'{component.Name}'",
-        };
-        var until = isManual
-            ? "until a person fails over" + (component.Failover.Seconds is { } s ? $" (about {Math.Ceiling(s / 60)} min)" : "")
-            : null;
         var causes = impacts.Own.Where(i => i.Mode != Mode.Start).Select(i => _evidence.CauseOf(i.Cut.Witness, i.Mode));
         var cause = causes.Contains(null) ? null : causes.FirstOrDefault();
-        var fix =
-            startOnly && _members.ClusterOf(component) is null
-                ? Fixes.OfStartOutsideOfCode(_target, nodeId)?.ToString() ?? Fixes.StartUp
-            : cause is not null ? cause.Fix.ToString()
-            : _members.ClusterOf(component) is { } cluster
-                ? Fixes.OneMemberNamed + (cluster.Kind == ComponentKind.Cache ? " " + Fixes.AskSentinels : "")
-            : component.InstanceFix is { } ofService
-                ? (_state.StateNames(component) is { } kept ? $"{Fixes.MoveState(kept)} first. " : "") + ofService
-            : isManual ? Fixes.ManualFailover
-            : onlyPrimary ? Fixes.PrimaryWithoutFailover
-            : component is { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } ? Fixes.UnknownReplication
-            : failureClass == FailureClass.Instance && component.Instances.Min > 1 ? Fixes.EveryInstanceNeeded
-            : _state.StateNames(component) is { } state
-                ? $"{Fixes.MoveState(state)} and then run two instances. {Fixes.StateMovesFirst}"
-            : _reasons.Value.AreForOnlyCopy(_analysis.Index.IndexOf(nodeId)) ? Fixes.OnlyCopy
-            : component is { Kind: ComponentKind.Workload, Instances: { Min: 1, Max: > 1 } } ? Fixes.LowerBound
-            : failureClass == FailureClass.ThirdParty || IsForeignService(component) ? Fixes.OfOutsideHost(component)
-            : !_reasons.Value.AreShown(_analysis.Index.IndexOf(nodeId))
-                ? Fixes.NeedNotShown + Fixes.OfSingleInstance(component.Kind)
-            : component.Kind == ComponentKind.Workload && _target.RunsAs == TargetKind.Compose ? Fixes.ComposeWorkload
-            : component.LosesItsData() ? Fixes.VolumeFirst + Fixes.OfSingleInstance(component.Kind)
-            : Fixes.OfSingleInstance(component.Kind);
+        var fix = cause?.Fix ?? ChooseFix(component, impacts, onlyPrimary);
+        var properties = Properties(component);
+        if (cause is not null)
+        {
+            properties = properties.Add(Cause, cause.Kind.ToString());
+        }
+
+        if (onlyPrimary || component is { Instances.Min: > 1, Kind: not ComponentKind.ThirdParty })
+        {
+            properties = properties.Add(onlyPrimary ? OnlyPrimary : OneOfSeveral, "true");
+        }
+
+        var number = _analysis.Index.IndexOf(nodeId);
         return Build(
             new Lost(isManual ? "SPOF7006" : "SPOF7001", failureClass, nodeId, component.Name, impacts, fix)
             {
-                Message =
-                    Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length, until)
-                    + (
-                        cause is not null ? " " + cause.Reason
-                        : component.Repair == SelfRepair.None ? " Nothing starts it again when it ends."
-                        : ""
-                    ),
+                Message = cause?.Reason ?? DescribeProblem(component, impacts, onlyPrimary),
+                Failed = graph => onlyPrimary ? [graph.PrimaryOf[number]] : [number, graph.PrimaryOf[number]],
                 WhyMinor = WhyMinor(component, impacts),
-                Properties = cause is null ? Properties(component) : Properties(component).Add(Cause, cause.Kind.ToString()),
+                Properties = properties,
             }
         );
+    }
+
+    private static string DescribeProblem(Component component, Impacts impacts, bool onlyPrimary)
+    {
+        var name = $"'{component.Name}'";
+        var isPossible = impacts.Verdict == Verdict.Possible;
+        var minutes = component.Failover.Seconds is { } seconds ? $" (about {Math.Ceiling(seconds / 60)} min)" : "";
+        return component switch
+        {
+            { Failover.Kind: FailoverKind.Manual } when onlyPrimary => $"{name} needs a manual failover{minutes}.",
+            { Failover.Kind: FailoverKind.Unknown } when onlyPrimary => $"The failover of {name} is unknown.",
+            _ when onlyPrimary => $"{name} has no automatic failover.",
+            { Kind: ComponentKind.ThirdParty } when isPossible => $"It is unknown whether the third party {name} has a fallback.",
+            { Kind: ComponentKind.ThirdParty } => $"The third party {name} has no fallback.",
+            { Instances.Min: null, Instances.Max: not 1 } => $"The replica count of {name} is unknown.",
+            { Instances.Min: > 1, Replication: ReplicationStyle.Unknown } =>
+                $"It is unknown whether the instances of {name} replicate.",
+            { Instances.Min: > 1 and var count } => $"{name} requires all of its {count} instances.",
+            _ when isPossible => $"{name} runs 1 instance, and it is unknown whether callers require it.",
+            { Instances.Max: not 1 } => $"{name} can scale down to 1 instance.",
+            { Repair: SelfRepair.None } => $"{name} runs 1 instance and has no restart policy.",
+            _ => $"{name} runs 1 instance.",
+        };
+    }
+
+    private Remedy ChooseFix(Component component, Impacts impacts, bool onlyPrimary)
+    {
+        if (_members.ClusterOf(component) is { } cluster)
+        {
+            return Fixes.GetClusterFix(component, cluster);
+        }
+
+        return component switch
+        {
+            _ when impacts.Modes is [Mode.Start] => Fixes.GetStartupFix(_target, component.Id),
+            { InstanceFix: not null } => _redundancy.Describe(component),
+            _ when onlyPrimary => Fixes.AutomaticFailover,
+            { Kind: ComponentKind.ThirdParty, StoreBehind: null } => Fixes.Fallback,
+            { Kind: ComponentKind.ThirdParty } => Fixes.ManagedStandby,
+            { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } => Fixes.UnknownReplication,
+            { Instances.Min: > 1 } => Fixes.EveryInstanceNeeded,
+            { Instances.IsUnknown: true } => _redundancy.AddSteps(component, Fixes.UnknownInstances),
+            _ when IsForeignService(component) => Fixes.Fallback,
+            _ when !_reasons.Value.AreShown(_analysis.Index.IndexOf(component.Id)) => DescribeUnconfirmed(component),
+            { Kind: ComponentKind.Cache } when !_redundancy.IsOnlyCopy(component) => Fixes.CacheFallback,
+            _ => _redundancy.Describe(component),
+        };
+    }
+
+    private Remedy DescribeUnconfirmed(Component component)
+    {
+        var fix = Phrases.Uncapitalize(_redundancy.Describe(component).ToString());
+        return Fixes.UnconfirmedDependency with { Caution = $"{Fixes.UnconfirmedDependency.Caution} If they require it, {fix}" };
     }
 
     /// <summary>Why hardly anybody would run a second one, where only work of a lower tier stops and nobody has set it a target; else null.</summary>
@@ -187,12 +223,12 @@ internal sealed class LossFindings
         }
 
         var isRestarted = lost.Repair is SelfRepair.OnExit or SelfRepair.OnExitOrUnhealthy || lost.Cloud is { IsMachine: false };
-        return lost.Technology == ProductImages.TestMailServer ? "a test mail server delivers nothing"
+        return lost.Technology == ProductImages.TestMailServer ? "a test mail server delivers no mail"
             : isRestarted
             && stopped.TrueForAll(e =>
                 e.WaitsIn is not null && (_evidence.ComponentOf(e.ComponentId)!.PartOf ?? e.ComponentId) == lost.Id
             )
-                ? $"it is started again, and its work waits in '{stopped[0].WaitsIn}' meanwhile"
+                ? $"it restarts automatically, and its messages wait in '{stopped[0].WaitsIn}'"
             : null;
     }
 
@@ -207,17 +243,13 @@ internal sealed class LossFindings
         var name = domain?.Name ?? nodeId[(nodeId.LastIndexOf('/') + 1)..];
         string[] deciding = [.. impacts.Told.Select(i => i.Cut.Witness[0]).Distinct()];
         var components = deciding.Select(c => $"'{_evidence.ComponentOf(c)!.Name}'").ToArray();
+        var verb = components.Length == 1 ? "depends" : "depend";
         return Build(
             new Lost(RuleOf(failureClass), failureClass, nodeId, name, impacts, FixOfDomain(failureClass, deciding))
             {
                 Message =
-                    Messages.Losing(
-                        $"{WordOf(failureClass)} '{name}'",
-                        impacts.Modes,
-                        impacts.Verdict,
-                        impacts.StoppedNames,
-                        _entryPoints.Length
-                    ) + $" It takes too many instances of {Messages.Names(components)} with it.",
+                    $"{Phrases.List(components, most: components.Length == 2 ? 2 : 1)} {verb} on {WordOf(failureClass)} '{name}'.",
+                Failed = LostNodes.FromNodes(_analysis.Index, [new LostNode(nodeId)]).DownIn,
                 Placed = impact => PlacementEvidence(impact.Cut.Witness[0], failureClass),
                 Chain = PinnedTo(nodeId, deciding, impacts.Stopped),
             }
@@ -230,10 +262,14 @@ internal sealed class LossFindings
         var word = string.Join(" or ", classes.Select(WordOf));
         var certain = impacts.Verdict == Verdict.Certain;
         var placement = component.Placements.First(p => p.Kind == EventTable.KindOf(classes[0]) && p.Shares.IsEmpty);
-        var lost =
-            component.Cloud?.IsManaged == true ? $"the {word} of '{component.Name}'"
-            : certain ? $"the {word} that holds {placement.Together.Min} of {component.Instances} instances of '{component.Name}'"
-            : $"one {word} with several instances of '{component.Name}'";
+        var problem = (certain, component.Cloud) switch
+        {
+            (true, { IsManaged: true }) => $"'{component.Name}' runs in one {word}.",
+            (true, _) => $"One {word} holds {placement.Together.Min} of {component.Instances} instances of '{component.Name}'.",
+            (false, not null) => $"It is unknown whether '{component.Name}' is spread over zones.",
+            _ => $"No rule keeps the instances of '{component.Name}' from sharing a {word}.",
+        };
+        var number = _analysis.Index.IndexOf(nodeId);
         var fix =
             certain && classes[0] == FailureClass.Host && component.Relocation is Relocation.WithVolume or Relocation.None
                 ? Fixes.VolumeOfOneHost
@@ -241,25 +277,21 @@ internal sealed class LossFindings
         return Build(
             new Lost(RuleOf(classes[0]), classes[0], nodeId, component.Name, impacts, fix)
             {
-                Message =
-                    Messages.Losing(lost, impacts.Modes, impacts.Verdict, impacts.StoppedNames, _entryPoints.Length)
-                    + (
-                        certain ? ""
-                        : component.Cloud is not null ? " Nothing shows that it is spread over zones."
-                        : $" Nothing keeps them on different {string.Join(" or ", classes.Select(c => WordOf(c) + "s"))}."
-                    ),
+                Message = problem,
+                Failed = graph => impacts.Modes is [Mode.Write] ? [graph.PrimaryOf[number]] : [number, graph.PrimaryOf[number]],
                 Placed = _ => placement.Evidence,
                 Properties = Properties(component),
             }
         );
     }
 
-    private string FixOfDomain(FailureClass failureClass, params string[] components) =>
-        failureClass == FailureClass.Zone
-        && components.Select(id => _evidence.ComponentOf(id)!.Cloud?.ZoneFix).Distinct().ToList() is var own
-        && !own.Contains(null)
-            ? string.Join(' ', own)
-            : Fixes.OfDomain(failureClass, _target.RunsAs);
+    private Remedy FixOfDomain(FailureClass failureClass, params string[] components)
+    {
+        var own = components.Select(id => _evidence.ComponentOf(id)!.Cloud?.ZoneFix).Distinct().ToList();
+        return failureClass == FailureClass.Zone && !own.Contains(null)
+            ? new(string.Join(' ', own))
+            : Fixes.GetDomainFix(failureClass, _target.RunsAs);
+    }
 
     private Finding Build(Lost draft)
     {
@@ -273,12 +305,13 @@ internal sealed class LossFindings
         {
             RuleId = draft.RuleId,
             Level = level.Level > FindingLevel.Note && draft.WhyMinor is { } reason ? JudgedLevel.Note(reason) : level,
-            Message = draft.Message + Messages.NotKnown(unknowns),
+            Message = draft.Message,
             NodeId = draft.NodeId,
             NodeName = draft.NodeName,
             Class = draft.Class,
             Modes = impacts.Modes,
             EntryPoints = impacts.StoppedEntryPoints,
+            DownComponents = _affected.FindDownComponents(draft.Failed, impacts.Verdict, impacts.Modes),
             Hit = impacts.Hit,
             Chain = draft.Chain
                 ?? _evidence.ChainOfEvidence(
@@ -290,7 +323,7 @@ internal sealed class LossFindings
             Witness = impact.Cut.Witness,
             Confidence = confidence,
             Verdict = impacts.Verdict,
-            Fix = draft.Fix,
+            Fix = draft.Fix.ToString(),
             Unknowns = unknowns,
             Properties = draft.Properties.SetItem("tier", impacts.Tier.ToString()),
         }.In(_analysis);
@@ -382,9 +415,12 @@ internal sealed class LossFindings
     private static string WordOf(FailureClass failureClass) => failureClass.ToString().ToLowerInvariant();
 
     /// <summary>What differs between a component, a named and an unnamed domain.</summary>
-    private sealed record Lost(string RuleId, FailureClass Class, string NodeId, string NodeName, Impacts Impacts, string Fix)
+    private sealed record Lost(string RuleId, FailureClass Class, string NodeId, string NodeName, Impacts Impacts, Remedy Fix)
     {
         public required string Message { get; init; }
+
+        /// <summary>Returns the functions of a graph that fail by themselves.</summary>
+        public required Func<FunctionGraph, IEnumerable<int>> Failed { get; init; }
 
         public Func<Impact, ImmutableArray<Evidence>> Placed { get; init; } = _ => [];
 

@@ -1,71 +1,113 @@
+using Spof.Text;
+
 namespace Spof.Analysis.Findings;
 
-/// <summary>The sentences of system findings. The first one stands alone.</summary>
+/// <summary>
+/// Builds the messages of findings. A rule states the problem; <see cref="Complete"/> adds the consequence and the action, within
+/// <see cref="Finding.MaxMessageLength"/> characters.
+/// </summary>
 internal static class Messages
 {
-    private const int NamesShown = 5;
+    private const int MostNames = 3;
 
-    /// <summary>Such as "Losing 'orders-db' stops 2 of 3 entry points: checkout, orders."</summary>
-    /// <param name="lost">What is lost, such as "'orders-db'" or "the primary of 'orders-db'".</param>
-    /// <param name="modes">What stops.</param>
-    /// <param name="verdict">Certain, or possible.</param>
-    /// <param name="stops">Names of the entry points that stop.</param>
-    /// <param name="total">Entry points of the target.</param>
-    /// <param name="until">A condition after the verb phrase, such as "until a person fails over"; or null.</param>
-    public static string Losing(
-        string lost,
-        IReadOnlyList<Mode> modes,
-        Verdict verdict,
-        IReadOnlyList<string> stops,
-        int total,
-        string? until = null
-    ) => $"Losing {lost} {Stops(modes, verdict, stops, total)}{(until is null ? "" : " " + until)}: {Names(stops)}.";
+    /// <summary>Returns a short list of names, with a count of the rest.</summary>
+    public static string Names(IReadOnlyList<string> names) => Phrases.List(names, most: 2);
 
-    public static string Names(IReadOnlyList<string> names) =>
-        names.Count <= NamesShown
-            ? string.Join(", ", names)
-            : $"{string.Join(", ", names.Take(NamesShown))} and {names.Count - NamesShown} more";
+    /// <summary>Returns "1 instance" or "3 instances".</summary>
+    public static string Instances(int count) => Phrases.Count(count, "instance", "instances");
 
-    /// <summary>What would have to be known, as a second sentence; empty when nothing is missing.</summary>
-    public static string NotKnown(IEnumerable<Unknown> unknowns)
+    /// <summary>Returns the finding with its final message. Findings of code rules already include the action.</summary>
+    public static Finding Complete(Finding finding)
     {
-        var words = unknowns.Select(u => $"{u.What} ({u.Reason})").Distinct().ToArray();
-        return words.Length == 0 ? "" : $" Not known: {Names(words)}.";
+        var message = finding.TargetId is null ? finding.Message : GetForms(finding).FirstOrDefault(Fits) ?? finding.Message;
+        return finding with { Message = Limit(message) };
     }
 
-    /// <summary>Which entry points may stop beside those that do, as a further sentence; empty for none.</summary>
-    public static string MayStop(IReadOnlyList<EntryPoint> entryPoints) =>
-        entryPoints.Count == 0 ? "" : $" It may stop {Names([.. entryPoints.Select(e => e.Name)])} too.";
-
-    /// <summary>Of which entry points nobody can say whether they go on, and the first call that leaves it open, as a further sentence; empty for none.</summary>
-    public static string Open(DeploymentTarget target, IReadOnlyList<OpenCalls> open)
+    /// <summary>Omits sentences of a message that is too long. Only a first sentence that is too long by itself is cut.</summary>
+    public static string Limit(string message)
     {
-        if (open.Count == 0)
+        var shortened = MessageText.Shorten(message);
+        return Fits(shortened) ? shortened : shortened[..(Finding.MaxMessageLength - 1)] + "…";
+    }
+
+    private static bool Fits(string message) => message.Length <= Finding.MaxMessageLength;
+
+    /// <summary>Returns the possible messages, from the most to the least detailed.</summary>
+    private static IEnumerable<string> GetForms(Finding finding)
+    {
+        string[] actions = [Remedy.GetAction(finding.Fix), Remedy.GetShortAction(finding.Fix)];
+        string[] consequences = [.. GetConsequences(finding)];
+        foreach (var action in actions)
         {
-            return "";
+            foreach (var consequence in consequences)
+            {
+                yield return $"{finding.Message} {consequence} {action}";
+            }
         }
 
-        var names = target.EntryPoints.ToDictionary(e => e.Id, e => e.Name, StringComparer.Ordinal);
-        var call = open[0].Calls[0];
-        var others = open[0].Count == 1 ? "" : $" and {open[0].Count - 1} more";
-        return $" Whether {Names([.. open.Select(o => names[o.EntryPointId])])} {(open.Count == 1 ? "goes" : "go")} on is not known: "
-            + $"nothing shows where '{call.Text}'{(call.At is { } at ? $" ({at})" : "")}{others} {(open[0].Count == 1 ? "leads" : "lead")}.";
+        // A setting's description includes its consequence; in any other message the consequence matters more than the action.
+        string[] endings = [" 'spof explain' shows the fix.", ""];
+        var withoutAction = endings.SelectMany(
+            _ => consequences,
+            (ending, consequence) => $"{finding.Message} {consequence}{ending}"
+        );
+        var withoutConsequence = actions.Select(action => $"{finding.Message} {action}");
+        var rest = finding.Properties.ContainsKey(LossFindings.Cause)
+            ? withoutConsequence
+            : withoutAction.Concat(withoutConsequence);
+        foreach (var form in rest)
+        {
+            yield return form;
+        }
     }
 
-    /// <summary>Such as "1 instance" or "3 instances".</summary>
-    public static string Instances(int count) => count == 1 ? "1 instance" : $"{count} instances";
-
-    private static string Stops(IReadOnlyList<Mode> modes, Verdict verdict, IReadOnlyList<string> stops, int total)
+    private static IEnumerable<string> GetConsequences(Finding finding)
     {
-        var may = verdict == Verdict.Possible ? "may " : "";
-        var s = verdict == Verdict.Possible ? "" : "s";
-        var which = total == 1 ? "the only entry point" : $"{stops.Count} of {total} entry points";
-        return modes switch
+        if (!finding.IsAboutFailure || finding.Services.IsEmpty)
         {
-            [Mode.Start] => $"{may}keep{s} {which} from starting",
-            [Mode.Read] or [Mode.Read, Mode.Start] => $"{may}stop{s} reads of {which}",
-            [Mode.Write] or [Mode.Write, Mode.Start] => $"{may}stop{s} writes of {which}",
-            _ => $"{may}stop{s} {which}",
+            yield break;
+        }
+
+        var condition = GetCondition(finding);
+        ServiceImpact[] others = [.. finding.Services.Where(s => s.ServiceId != finding.NodeId || !s.IsWhole)];
+        if (others.Length == 0)
+        {
+            var isGateway = finding.Services[0].Backends is not null;
+            yield return $"{condition}, {(isGateway ? "all routes behind it" : "the service")} {GetPredicate(finding, isGateway)}.";
+            yield break;
+        }
+
+        var isPlural =
+            others is not [{ IsWhole: true } or { Backends: null, Routes.Length: 1 } or { Routes.Length: 0, Jobs.Length: 1 }];
+        for (var most = Math.Min(MostNames, others.Length); most > 0; most--)
+        {
+            yield return $"{condition}, {ServiceImpact.Describe(others, most)} {GetPredicate(finding, isPlural)}.";
+        }
+
+        yield return $"{condition}, {Phrases.Count(others.Length, "service", "services")} {GetPredicate(finding, others.Length > 1)}.";
+    }
+
+    private static string GetCondition(Finding finding) =>
+        finding switch
+        {
+            { Nodes.IsEmpty: false } => "If both fail",
+            { Class: null } => "Then",
+            { Class: > FailureClass.ThirdParty and var domain } => $"If that {domain.ToString().ToLowerInvariant()} fails",
+            _ when finding.Properties.ContainsKey(LossFindings.OnlyPrimary) => "If the primary fails",
+            _ when finding.Properties.ContainsKey(LossFindings.OneOfSeveral) => "If one instance fails",
+            _ when finding.Properties.ContainsKey(LossFindings.Cause) => $"If '{finding.NodeName}' fails",
+            _ => "If it fails",
+        };
+
+    private static string GetPredicate(Finding finding, bool isPlural)
+    {
+        var isCertain = finding.Verdict == Verdict.Certain;
+        var be = isPlural ? "are" : "is";
+        return finding.Modes switch
+        {
+            [Mode.Start] => isCertain ? "cannot restart" : "may not restart",
+            [Mode.Write] or [Mode.Write, Mode.Start] => isCertain ? "cannot write" : "may be unable to write",
+            _ => isCertain ? $"{be} down" : "may be down",
         };
     }
 }

@@ -5,9 +5,11 @@ namespace Spof.Analysis.Findings;
 /// <summary>SPOF7020: several calls on one path repeat what fails, so that an outage is met with the product of their attempts.</summary>
 internal sealed class MultipliedRetries(CallFindings findings)
 {
+    private const int LongestLayers = 70;
+
     private const string Fix =
-        "Let one layer retry and the others pass the error on: the one next to what fails, or the outermost that still has time. Where several must, "
-        + "put a circuit breaker or a retry budget around the inner one. Without retries in between, a lost packet costs a try of the outer layer.";
+        "Retry in one layer only. Choose the layer next to the failing dependency, or the outermost one that has enough time. If "
+        + "several layers must retry, add a circuit breaker or a retry budget to the inner one.";
 
     /// <summary>One for each component whose own retries stand inside those of its callers; where they go on below, only the last of them.</summary>
     public IEnumerable<Finding> FindingsFrom(IReadOnlyList<EntryCalls> entryPoints)
@@ -18,6 +20,18 @@ internal sealed class MultipliedRetries(CallFindings findings)
             .Where(f => !inner.Contains(f.Path.Hops[^1]))
             .GroupBy(f => f.Path.Hops[^1].From)
             .Select(g => FindingAbout(g.Key, [.. g]));
+    }
+
+    private static string DescribeBreaker(MultipliedPath path)
+    {
+        if (path.IsSustained)
+        {
+            return "";
+        }
+
+        return path.Hops.Any(h => h.Client?.HasCircuitBreaker == true)
+            ? " A circuit breaker on this path stops the retries after some failures."
+            : " It is unknown whether a circuit breaker stops the retries.";
     }
 
     private Finding FindingAbout(int caller, IReadOnlyList<(EntryPoint EntryPoint, MultipliedPath Path)> found)
@@ -31,20 +45,14 @@ internal sealed class MultipliedRetries(CallFindings findings)
         var repeated = worst.Hops.Where(h => h.Repeats).ToArray();
         var target = findings.NameOf(worst.Hops[^1].To);
         var others = found.Select(f => f.Path.Hops[^1].To).Distinct().Count(t => t != worst.Hops[^1].To);
+        var layers = string.Join(" × ", repeated.Select(h => $"{h.Attempts} by '{findings.NameOf(h.From)}'"));
+        var factors = layers.Length <= LongestLayers ? layers : string.Join(" × ", repeated.Select(h => h.Attempts));
         var message =
-            $"When '{target}' fails, one request of '{entryPoint.Name}' can become {CallFindings.Number(worst.Factor)} calls of it: "
-            + string.Join(" × ", repeated.Select(h => $"{h.Attempts} by '{findings.NameOf(h.From)}'"))
-            + "."
-            + (
-                others == 0
-                    ? ""
-                    : $" {others} more {(others == 1 ? "dependency" : "dependencies")} of '{findings.NameOf(caller)}' can be hit in the same way."
-            )
-            + (
-                worst.IsSustained ? ""
-                : worst.Hops.Any(h => h.Client?.HasCircuitBreaker == true) ? " A circuit breaker ends it after some failures."
-                : " Whether a circuit breaker ends it is not known."
-            );
+            $"Retries multiply ({factors}). If '{target}' fails, one request to '{findings.NameOf(entryPoint)}' can cause {CallFindings.Number(worst.Factor)} calls to it.";
+        var alsoHit =
+            others == 0
+                ? ""
+                : $" The same applies to {Phrases.Count(others, "more dependency", "more dependencies")} of '{findings.NameOf(caller)}'.";
         var finding = findings.Make(
             "SPOF7020",
             worst.IsSustained ? FindingLevel.Warning : FindingLevel.Note,
@@ -52,7 +60,7 @@ internal sealed class MultipliedRetries(CallFindings findings)
             "retries",
             concerned,
             message,
-            Fix,
+            Fix + alsoHit + DescribeBreaker(worst),
             worst.Hops
         );
         return finding with

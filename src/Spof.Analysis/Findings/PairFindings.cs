@@ -112,12 +112,21 @@ internal sealed class PairFindings
             i => _evidence.ConfidenceOf(i.Cut.Witness, i.Mode, _entryPoints[i.EntryPoint], declared),
             (_, tier, c) => Levels.OfPair(tier, c)
         );
-        var lost = first == second ? $"two instances of '{a.Name}'" : $"'{a.Name}' and '{b.Name}' together";
+        var problem =
+            first == second
+                ? $"'{a.Name}' does not survive the failure of two instances."
+                : $"'{a.Name}' and '{b.Name}' can fail together.";
+        var fix = (failureClass, IsRepairedByHand(a) || IsRepairedByHand(b)) switch
+        {
+            (FailureClass.ThirdParty, _) => Fixes.PairOfThirdParties,
+            (_, true) => Fixes.AutomaticFailover,
+            _ => Fixes.Pair,
+        };
         return new FindingDraft
         {
             RuleId = RuleId,
             Level = level,
-            Message = Messages.Losing(lost, impacts.Modes, Verdict.Certain, impacts.StoppedNames, _entryPoints.Length),
+            Message = problem,
             NodeId = first == second ? first : $"{first}+{second}",
             NodeName = first == second ? a.Name : $"{a.Name} and {b.Name}",
             Class = failureClass,
@@ -128,10 +137,7 @@ internal sealed class PairFindings
             Chain = _evidence.ChainOfEvidence(impact.Cut.Witness, impact.Mode, _entryPoints[impact.EntryPoint], declared),
             Witness = impact.Cut.Witness,
             Confidence = confidence,
-            Fix =
-                failureClass == FailureClass.ThirdParty ? Fixes.PairOfThirdParties
-                : IsRepairedByHand(a) || IsRepairedByHand(b) ? Fixes.ManualFailover
-                : Fixes.Pair,
+            Fix = fix.ToString(),
         }.In(_analysis);
     }
 }

@@ -3,7 +3,8 @@ namespace Spof.Analysis.Findings;
 /// <summary>Critical state that the code of a component, its libraries included, keeps in its process, so that a second instance would have another one.</summary>
 internal sealed class ProcessState(IEnumerable<CodeProject> projects)
 {
-    private const int NamesShown = 3;
+    public const string Caution =
+        "Until the state is shared, two instances return different results. The shared store needs a standby too.";
 
     private readonly ILookup<string, CodeProject> _byId = projects.ToLookup(p => p.Id, StringComparer.Ordinal);
     private readonly ProjectClosure _closure = new([.. projects]);
@@ -20,13 +21,32 @@ internal sealed class ProcessState(IEnumerable<CodeProject> projects)
         ];
     }
 
-    /// <summary>Names, such as "SeatMap._holds"; null where none is known.</summary>
-    public string? StateNames(Component component)
+    /// <summary>Returns everything that must leave the process before a second instance can run.</summary>
+    public ScaleOutBlocker[] GetBlockers(Component component)
     {
-        string[] names = [.. HoldersIn(component).Select(s => s.Name).Distinct()];
-        return names.Length == 0
-            ? null
-            : string.Join(", ", names.Take(NamesShown))
-                + (names.Length > NamesShown ? $" and {names.Length - NamesShown} more" : "");
+        var hasOwnVolume = component is { Kind: ComponentKind.Workload, Relocation: Relocation.WithVolume };
+        ScaleOutBlocker[] volume = hasOwnVolume ? [new("the data on its volume")] : [];
+        return
+        [
+            .. HoldersIn(component).Select(s => new ScaleOutBlocker(s.Name)).Union(component.ScaleOutBlockers).Concat(volume),
+        ];
+    }
+
+    /// <summary>Returns the step that must precede a second instance, without a period; null when there is none.</summary>
+    public string? DescribeFirstStep(Component component)
+    {
+        var names = GetBlockers(component).ToLookup(b => b.IsTimer, b => b.Name);
+        var steps = new List<string>();
+        if (names.Contains(false))
+        {
+            steps.Add($"move {Phrases.List(names[false], most: 1)} to a shared store");
+        }
+
+        if (names.Contains(true))
+        {
+            steps.Add($"guard the timer of {Phrases.List(names[true], most: 1)} with a distributed lock");
+        }
+
+        return steps.Count == 0 ? null : Phrases.Capitalize(string.Join(" and ", steps));
     }
 }

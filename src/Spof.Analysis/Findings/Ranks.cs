@@ -2,7 +2,7 @@ namespace Spof.Analysis.Findings;
 
 /// <summary>
 /// Priority from 0 to 100. The level gives the band (error from 70, warning from 40, note from 10), and inside the band 30 points are
-/// shared out: 12 by tier, 9 by the share of entry points that stop, 5 by failure class, 4 by confidence. A target that is only for
+/// shared out: 12 by tier, 12 by the share of services that are down, 5 by failure class, 1 by confidence. A target that is only for
 /// development counts half.
 /// </summary>
 internal static class Ranks
@@ -10,8 +10,7 @@ internal static class Ranks
     public static double RankOfFinding(
         FindingLevel level,
         int tier,
-        int stopped,
-        int entryPoints,
+        double share,
         FailureClass? failureClass,
         Confidence confidence,
         TargetRole role
@@ -20,9 +19,9 @@ internal static class Ranks
         var points =
             Band(level)
             + (12 * (3 - Math.Clamp(tier, 0, 3)) / 3.0)
-            + (entryPoints == 0 ? 0 : 9.0 * stopped / entryPoints)
+            + (12 * share)
             + ClassPoints(failureClass)
-            + ConfidencePoints(confidence);
+            + (ConfidencePoints(confidence) / 4);
         return Math.Round(role == TargetRole.Development ? points / 2 : points, 1);
     }
 

@@ -37,29 +37,50 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
         select FromCheck(component, check, needing);
 
     private JudgedLevel LevelOf(Component component, ConceptCheck check, EntryPoint[] needing) =>
-        check.UnknownReason is not null ? JudgedLevel.Note("whether it is so depends on something unknown")
+        check.UnknownReason is not null ? JudgedLevel.Note("it depends on an unknown value")
         : OfSurprise.Contains(check.RuleId) && needing.Length > 0
-            ? JudgedLevel.Warning("what is deployed keeps less than its author is likely to think, and an entry point needs it")
+            ? JudgedLevel.Warning("the deployment is less durable than its definition suggests, and an entry point requires it")
         : !OfRedundancy.Concat(OfSurprise).Contains(check.RuleId)
-            ? JudgedLevel.Note("it does not by itself make one instance or zone stop the system")
-        : !needing.Any(e => e.Tier <= Levels.LeastCritical) ? JudgedLevel.Note("no entry point of tier 0 or 1 is seen to need it")
+            ? JudgedLevel.Note("it does not by itself create a single point of failure")
+        : !needing.Any(e => e.Tier <= Levels.LeastCritical)
+            ? JudgedLevel.Note("no entry point of tier 0 or 1 is known to require it")
         : _told.Contains(component.Id)
         || component.Placements.SelectMany(p => p.Shares).Any(share => _told.Contains(share.DomainId))
         || component is { Kind: ComponentKind.LoadBalancer } && check.RuleId == OfRedundancy[0]
-            ? JudgedLevel.Note("the finding about the loss says what stops")
-        : JudgedLevel.Warning("an entry point of tier 0 or 1 needs it");
+            ? JudgedLevel.Note("another finding reports the outage")
+        : JudgedLevel.Warning("an entry point of tier 0 or 1 requires it");
+
+    private static Remedy ChooseFix(Component component)
+    {
+        var zoneFix = component.Cloud?.ZoneFix;
+        var own = component.Instances.Min > 1 ? zoneFix ?? component.InstanceFix : component.InstanceFix ?? zoneFix;
+        return own ?? Fixes.GetSingleInstanceFix(component.Kind);
+    }
+
+    private string DescribeProblem(Component component, ConceptCheck check, EntryPoint[] needing)
+    {
+        var problem = $"'{component.Name}' {check.Problem}.";
+        if (check.UnknownReason is not null)
+        {
+            problem = $"It is unknown whether {problem}";
+        }
+
+        string[] callers =
+        [
+            .. analysis
+                .Index.Services.GetImpact(needing.Select(e => e.ComponentId))
+                .Where(s => s.ServiceId != component.Id)
+                .Select(s => s.Name),
+        ];
+        return callers.Length == 0 ? problem : $"{problem} Required by {Phrases.List(callers, most: 1)}.";
+    }
 
     private Finding FromCheck(Component component, ConceptCheck check, EntryPoint[] needing) =>
         new FindingDraft
         {
             RuleId = check.RuleId,
             Level = LevelOf(component, check, needing),
-            Message =
-                (
-                    check.UnknownReason is { } reason
-                        ? $"It is not known whether '{component.Name}' {check.Problem}: {reason}."
-                        : $"'{component.Name}' {check.Problem}."
-                ) + (needing.Length == 0 ? "" : $" Needed by: {Messages.Names([.. needing.Select(e => e.Name)])}."),
+            Message = DescribeProblem(component, check, needing),
             NodeId = component.Id,
             NodeName = component.Name,
             EntryPoints = needing,
@@ -68,13 +89,8 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
             Chain = [check.At],
             Witness = [component.Id],
             Confidence = Confidence.VeryHigh,
-            Fix = check.Fix
-                ?? (
-                    (component.Instances.Min > 1 ? component.Cloud!.ZoneFix : null)
-                    ?? component.InstanceFix
-                    ?? component.Cloud!.ZoneFix
-                )?.ToString()
-                ?? Fixes.OfSingleInstance(component.Kind),
+            Fix = check.Fix ?? ChooseFix(component).ToString(),
+            Unknowns = check.UnknownReason is { } reason ? [new Unknown(check.Concept, reason, check.At.At)] : [],
             Discriminator = check.Concept,
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("concept", check.Concept)

@@ -59,7 +59,7 @@ internal sealed class StateFindings
     private static Finding Join(Finding loss, Finding state) =>
         loss with
         {
-            Message = $"{loss.Message} A second instance would not see what it keeps in the process ({state.Properties[Held]}).",
+            Message = $"'{loss.NodeName}' runs 1 instance and keeps state in memory.",
             Chain = [.. state.Chain.Concat(loss.Chain).Distinct().OrderBy(e => e.Layer)],
             Properties = loss.Properties.SetItem(Held, state.Properties[Held]),
         };
@@ -76,8 +76,8 @@ internal sealed class StateFindings
         var confidence = Confidences.WeakestHop(evidence);
         var level =
             confidence < Confidence.Medium ? JudgedLevel.Note(Levels.LowConfidence)
-            : stopped.Length > 0 ? JudgedLevel.Warning("an entry point stops without what holds the state")
-            : JudgedLevel.Note("no entry point certainly stops without what holds the state");
+            : stopped.Length > 0 ? JudgedLevel.Warning("an entry point requires the service that holds the state")
+            : JudgedLevel.Note("no entry point is known to require the service that holds the state");
         var mayRunTwice = component.Instances.Min > 1 || component.Instances.Max > 1;
         var names = Messages.Names([.. holders.Select(h => h.Name)]);
         return new FindingDraft
@@ -85,9 +85,8 @@ internal sealed class StateFindings
             RuleId = RuleId,
             Level = level,
             Message = mayRunTwice
-                ? $"'{component.Name}' keeps state in the process ({names}), but runs {component.Instances} instances that each hold "
-                    + "their own copy: answers differ, and losing an instance loses its part."
-                : $"'{component.Name}' keeps state in the process ({names}): it cannot run twice, and a restart loses the state.",
+                ? $"'{component.Name}' runs {component.Instances} instances with in-memory state. Their results differ, and a failure loses data."
+                : $"'{component.Name}' keeps state in memory. It cannot scale out, and a restart loses the state.",
             NodeId = component.Id,
             NodeName = component.Name,
             Modes = modes,
@@ -96,7 +95,7 @@ internal sealed class StateFindings
             Chain = evidence,
             Witness = [component.Id],
             Confidence = confidence,
-            Fix = $"{Fixes.MoveState(names)}. {Fixes.StateMovesFirst}",
+            Fix = $"Move {names} to a shared store. {ProcessState.Caution}",
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("class", "dataLoss")
                 .Add(Held, names)

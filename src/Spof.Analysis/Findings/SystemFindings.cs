@@ -8,23 +8,7 @@ internal static class SystemFindings
     public static ImmutableArray<Finding> FindInSystem(SystemModel system, IEnumerable<TargetAnalysis> targets)
     {
         var state = new ProcessState(system.Projects);
-        var found = new List<Finding>();
-        foreach (var target in targets)
-        {
-            var evidence = new EvidenceChain(target.Index);
-            var losses = new LossFindings(target, evidence, state).All().ToList();
-            found.AddRange(new ResourceFindings(target, losses).All());
-            found.AddRange(StateFindings.JoinWithLoss([.. losses, .. new StateFindings(target, state).All()]));
-            found.AddRange(new PairFindings(target, evidence).All());
-            found.AddRange(new UpdateFindings(target).All());
-            found.AddRange(new DrainFindings(target).All());
-            found.AddRange(new WeaknessFindings(target).All());
-            found.AddRange(new ColdStartFindings(target).All());
-            found.AddRange(new CapacityFindings(target, evidence).All());
-            found.AddRange(new AvailabilityFindings(target).All());
-            found.AddRange(new TierFindings(target).All());
-            found.AddRange(new CallFindings(target).All());
-        }
+        var found = targets.SelectMany(target => FindInTarget(target, state)).ToList();
 
         return
         [
@@ -39,6 +23,27 @@ internal static class SystemFindings
         ];
     }
 
+    /// <summary>Returns the findings of the system rules for one target. Their messages state only the problem.</summary>
+    public static List<Finding> FindInTarget(TargetAnalysis target, ProcessState state)
+    {
+        var evidence = new EvidenceChain(target.Index);
+        var losses = new LossFindings(target, evidence, state).All().ToList();
+        return
+        [
+            .. new ResourceFindings(target, losses).All(),
+            .. StateFindings.JoinWithLoss([.. losses, .. new StateFindings(target, state).All()]),
+            .. new PairFindings(target, evidence).All(),
+            .. new UpdateFindings(target).All(),
+            .. new DrainFindings(target).All(),
+            .. new WeaknessFindings(target).All(),
+            .. new ColdStartFindings(target).All(),
+            .. new CapacityFindings(target, evidence).All(),
+            .. new AvailabilityFindings(target).All(),
+            .. new TierFindings(target).All(),
+            .. new CallFindings(target).All(),
+        ];
+    }
+
     /// <summary>Nobody runs two of anything on a developer's machine; a third party is the same in production.</summary>
     private static Finding OfStandIn(Finding finding, SystemModel system) =>
         finding is { Level: > FindingLevel.Note, Class: not FailureClass.ThirdParty }
@@ -46,15 +51,15 @@ internal static class SystemFindings
             ? finding with
             {
                 Level = FindingLevel.Note,
-                LevelReason = "it is so in development; " + reason,
+                LevelReason = "this is a development setup; " + reason,
             }
             : finding;
 
     private static string? WhyNotProduction(DeploymentTarget? target) =>
         target switch
         {
-            { StandsInFor: { } format } => $"{format}, which deploys to production, is not read",
-            { IsUnpublished: true } => "nothing shows that the app host is published",
+            { StandsInFor: { } format } => $"{format}, which deploys production, was not read",
+            { IsUnpublished: true } => "the AppHost is not known to be published",
             _ => null,
         };
 

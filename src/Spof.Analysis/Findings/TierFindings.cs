@@ -47,13 +47,9 @@ internal sealed class TierFindings(TargetAnalysis analysis)
         new FindingDraft
         {
             RuleId = "SPOF7040",
-            Level = JudgedLevel.Warning("it concerns an entry point of tier 0 or 1"),
+            Level = JudgedLevel.Warning("it affects an entry point of tier 0 or 1"),
             Message =
-                string.Create(CultureInfo.InvariantCulture, $"'{component.Name}' is declared as tier {stated.Tier}, and ")
-                + Messages.Names([
-                    .. entryPoints.Select(e => string.Create(CultureInfo.InvariantCulture, $"{e.Name} (tier {e.Tier})")),
-                ])
-                + $" {(entryPoints.Length == 1 ? "stops" : "stop")} without it: it may be away for longer than a critical entry point can bear.",
+                $"'{component.Name}' has tier {stated.Tier}, but '{entryPoints[0].Name}' (tier {entryPoints[0].Tier}) requires it. It may be unavailable for longer than that tier allows.",
             NodeId = component.Id,
             NodeName = component.Name,
             Modes = modes,
@@ -65,6 +61,6 @@ internal sealed class TierFindings(TargetAnalysis analysis)
                 .. component.Evidence.Take(1),
             ],
             Confidence = Confidence.High,
-            Fix = Fixes.LowerTier,
+            Fix = Fixes.LowerTier.ToString(),
         }.In(analysis);
 }

@@ -41,11 +41,10 @@ internal sealed class UpdateFindings(TargetAnalysis analysis)
         {
             RuleId = "SPOF7007",
             Level = stopped.Any(e => e.Tier <= Levels.LeastCritical)
-                ? JudgedLevel.Warning("each deployment stops an entry point of tier 0 or 1")
-                : JudgedLevel.Note("no entry point that it stops is of tier 0 or 1"),
+                ? JudgedLevel.Warning("each deployment takes down an entry point of tier 0 or 1")
+                : JudgedLevel.Note("it takes down no entry point of tier 0 or 1"),
             Message =
-                $"All {component.Instances} instances of '{component.Name}' take a new version at once: each deployment stops "
-                + $"{Messages.Names([.. stopped.Select(e => e.Name)])} until it answers, and a bad one until somebody rolls it back.",
+                $"All {component.Instances} instances of '{component.Name}' are updated at once. Each deployment takes down {analysis.Index.Services.Describe(stopped.Select(e => e.Id), most: 2)}.",
             NodeId = component.Id,
             NodeName = component.Name,
             Modes = modes,
@@ -54,7 +53,7 @@ internal sealed class UpdateFindings(TargetAnalysis analysis)
             Chain = [.. component.Evidence.Take(1).Append(at).Distinct()],
             Witness = [component.Id],
             Confidence = Confidence.VeryHigh,
-            Fix = Fixes.Update,
+            Fix = Fixes.RollingUpdate.ToString(),
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "badDeployment"),
         }.In(analysis);
 }

@@ -30,16 +30,16 @@ internal sealed class WeaknessFindings(TargetAnalysis analysis)
             RuleId = isProxy ? "SPOF7012" : Probe,
             Level = kind switch
             {
-                WeaknessKind.Liveness => JudgedLevel.Warning("a short outage of the dependency becomes a long one of all routes"),
-                WeaknessKind.ReadinessOfOptional => JudgedLevel.Warning("the probe alone makes the dependency needed"),
-                WeaknessKind.ReadinessOfSome => JudgedLevel.Note(
-                    "the program does not do all of its work without the dependency anyway"
+                WeaknessKind.Liveness => JudgedLevel.Warning(
+                    "a short outage of the dependency becomes a long outage of all routes"
                 ),
-                _ => JudgedLevel.Note("a backend that has ended is passed over"),
+                WeaknessKind.ReadinessOfOptional => JudgedLevel.Warning("only the probe makes the dependency a hard one"),
+                WeaknessKind.ReadinessOfSome => JudgedLevel.Note("some routes require the dependency anyway"),
+                _ => JudgedLevel.Note("the proxy does skip a backend that has exited"),
             },
-            Message = isProxy ? $"The backends of '{component.Name}' are redundant only in part: {reason}" : reason,
+            Message = reason,
             NodeId = component.Id,
-            NodeName = component.Name,
+            NodeName = analysis.Index.Services.GetName(component.Id),
             Stops = false,
             Chain = isProxy ? dependency.Evidence : [dependency.Evidence[^1], .. dependency.Evidence[..^1]],
             Witness = [component.Id],

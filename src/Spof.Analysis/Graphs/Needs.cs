@@ -27,11 +27,26 @@ internal sealed class Needs
     /// <summary>True for a cache whose callers have no other place to read from: what is missing there is lost.</summary>
     public bool AreForOnlyCopy(int component) =>
         _index.Components[component].Kind == ComponentKind.Cache
-        && _onComponent[component].Select(d => _index.IndexOf(d.From)).Distinct().ToArray() is { Length: > 0 } callers
-        && !callers.SelectMany(caller => _ofComponent[caller]).SelectMany(d => d.Targets).Select(_index.IndexOf).Any(MayHoldData);
+        && _onComponent[component]
+            .Where(d => d.Phase != Phase.Startup)
+            .ToLookup(d => GetProgram(_index.IndexOf(d.From)), d => _index.IndexOf(d.From))
+            .Any(callers => !callers.Append(callers.Key).Any(caller => HasOtherSource(caller, callers.Key)));
+
+    private int GetProgram(int component) =>
+        component >= 0 && _index.Components[component].PartOf is { } id ? _index.IndexOf(id) : component;
+
+    /// <summary>Returns true when the caller also requires something outside of its program from which it could read the data.</summary>
+    private bool HasOtherSource(int caller, int program) =>
+        _ofComponent[caller]
+            .Where(d => d.Phase != Phase.Startup)
+            .SelectMany(d => d.Targets)
+            .Select(_index.IndexOf)
+            .Any(target => GetProgram(target) != program && MayHoldData(target));
 
     private bool MayHoldData(int component) =>
-        component < 0 || _index.Components[component].Kind is not (ComponentKind.Cache or ComponentKind.Broker);
+        component < 0
+        || _index.Components[component].Kind
+            is not (ComponentKind.Cache or ComponentKind.Broker or ComponentKind.IdentityProvider);
 
     private HashSet<int> Shown()
     {

@@ -6,6 +6,7 @@ internal sealed class TargetIndex
     private readonly Dictionary<string, int> _componentByName;
     private readonly List<int>?[] _inDomain;
     private readonly Lazy<bool> _writesAsItReads;
+    private ServiceMap? _services;
 
     /// <param name="target">The target.</param>
     /// <param name="domains">Its domains, where they are numbered already.</param>
@@ -61,6 +62,8 @@ internal sealed class TargetIndex
     public DeploymentTarget Target { get; }
 
     public Component[] Components { get; }
+
+    public ServiceMap Services => _services ??= new ServiceMap(Target);
 
     public DomainIndex Domains { get; }
 

@@ -64,6 +64,23 @@ internal sealed class Scenario
         return FallOfFunction(graph.Mode == Mode.Read ? component : graph.PrimaryOf[component]);
     }
 
+    /// <summary>
+    /// Returns the components from a failed one up to this one, which must be affected, and the first dependency on that path whose
+    /// strength is unknown.
+    /// </summary>
+    public (List<int> Path, Dependency? Uncertain) Trace(int component)
+    {
+        var function = _walks[0].Graph.Mode == Mode.Read ? component : _walks[0].Graph.PrimaryOf[component];
+        var (_, graph, propagation) = _walks.First(walk => walk.Propagation.IsDown(function));
+        var path = propagation.WayTo(function);
+        var uncertain = path.Skip(1)
+            .Select(propagation.NeedOf)
+            .Select(need => need >= 0 ? graph.NeedDependency[need] : graph.GateDependency[~need])
+            .Select(dependency => graph.Index.Target.Dependencies[dependency])
+            .FirstOrDefault(dependency => dependency.Strength == Strength.Unknown);
+        return (path.ConvertAll(f => graph.ComponentOf[f]), uncertain);
+    }
+
     private Fall FallOfFunction(int function)
     {
         foreach (var (state, graph, propagation) in _walks)

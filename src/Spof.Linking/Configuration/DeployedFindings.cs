@@ -44,6 +44,58 @@ internal static class DeployedFindings
             .Concat(decided.OrderByDescending(f => f.IsReplicated).ThenByDescending(f => f.Level).DistinctBy(PlaceOf));
     }
 
+    /// <summary>Returns the target with the <see cref="Component.ScaleOutBlockers"/> of its programs.</summary>
+    public static DeploymentTarget AddScaleOutBlockers(
+        DeploymentTarget target,
+        CodeModel code,
+        IEnumerable<RunningProgram> running
+    )
+    {
+        var open = code
+            .OpenFindings.Where(o => o is { WithSeveralInstances: not null, Finding.Stated: null })
+            .ToLookup(o => o.Finding.ProjectId, StringComparer.Ordinal);
+        if (open.Count == 0)
+        {
+            return target;
+        }
+
+        var reported = code.Findings.ToLookup(PlaceOf);
+        var blockers = (
+            from run in running
+            where run.Graph.Declaration.Id == target.Id
+            from finding in run.Projects.SelectMany(p => open[p.Id])
+            where
+                Decide(finding, reported[PlaceOf(finding.Finding)].FirstOrDefault(), run, leastInstances: 2)
+                    is { IsReplicated: true }
+            select (run.Graph.Find(run.Workload.Id)!.Id, Blocker: DescribeBlocker(finding.Finding, run))
+        )
+            .Distinct()
+            .ToLookup(b => b.Id, b => b.Blocker, StringComparer.Ordinal);
+        return target with
+        {
+            Components =
+            [
+                .. target.Components.Select(c => blockers.Contains(c.Id) ? c with { ScaleOutBlockers = [.. blockers[c.Id]] } : c),
+            ],
+        };
+    }
+
+    private static ScaleOutBlocker DescribeBlocker(CodeFinding finding, RunningProgram run)
+    {
+        var type = NodeNames.Tail(finding.NodeId);
+        return finding.RuleId switch
+        {
+            "SPOF2005" => new("the database file"),
+            "SPOF4003" => new("the in-memory cache"),
+            "SPOF4004" => new("the Data Protection keys"),
+            "SPOF4005" => new("the SignalR messages"),
+            "SPOF4006" => new("the job schedule"),
+            "SPOF4009" => new(type, IsTimer: true),
+            "SPOF4011" => new("the local files"),
+            _ => new(run.Projects.SelectMany(p => p.State).FirstOrDefault(s => s.Id == finding.NodeId)?.Name ?? type),
+        };
+    }
+
     /// <summary>True for a queue whose code names no type, where each broker that it can meet gives it copies.</summary>
     private static bool IsReplicatedQueue(CodeFinding finding, IEnumerable<RunningProgram> runs) =>
         finding.RuleId == "SPOF2015"
@@ -79,7 +131,8 @@ internal static class DeployedFindings
     /// <param name="open">What the rule leaves open.</param>
     /// <param name="said">What it says by the code alone; null for nothing.</param>
     /// <param name="run">Where the code runs.</param>
-    private static CodeFinding? Decide(OpenFinding open, CodeFinding? said, RunningProgram run)
+    /// <param name="leastInstances">The number of instances to assume when fewer are deployed.</param>
+    private static CodeFinding? Decide(OpenFinding open, CodeFinding? said, RunningProgram run, int leastInstances = 0)
     {
         if (Runs(open.When, run) is var runs and not true)
         {
@@ -108,7 +161,7 @@ internal static class DeployedFindings
             && (open.Connection is null ? open.Finding : said) is { } finding
             && run.Graph.Find(run.Workload.Id) is { } component
             && PeersOf(component, run, finding) is var peers
-            && peers.Sum(c => (long)(c.Instances.Min ?? 0)) is > 1 and var instances
+            && Math.Max(leastInstances, peers.Sum(c => (long)(c.Instances.Min ?? 0))) is > 1 and var instances
             && !(path is not null && MayShare(path, peers, run))
             ? finding with
             {

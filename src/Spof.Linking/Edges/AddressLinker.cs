@@ -23,6 +23,9 @@ internal sealed record Caller(string From, string Scope, string? Technology = nu
 {
     /// <summary>True where the address names further hosts.</summary>
     public bool IsOfList { get; init; }
+
+    /// <summary>The client in the code that uses the address; null for an address from a manifest.</summary>
+    public CodeDependency? Client { get; init; }
 }
 
 /// <summary>Joins hosts to components; counts and lists those that lead nowhere.</summary>
@@ -209,7 +212,13 @@ internal sealed class AddressLinker(
         }
 
         graph.CountEndpoint(resolved: false);
-        if (!graph.IsUnlinked(caller.From, endpoint.Host, caller.IsSoft))
+        var key = new UnlinkedKey(caller.From, endpoint.Host, caller.Technology);
+        if (caller.Client is { } client)
+        {
+            graph.AddUnlinkedClient(key, client);
+        }
+
+        if (!graph.IsUnlinked(key, caller.IsSoft))
         {
             var candidates = host is HostClass.SingleLabel or HostClass.KubernetesService
                 ? graph.NamesSimilarTo(endpoint.Host.Split('.')[0])
@@ -218,6 +227,8 @@ internal sealed class AddressLinker(
                 new UnlinkedEndpoint(endpoint.Host, reason, caller.From, candidates, evidence)
                 {
                     Kind = ComponentKinds.Meant(caller.Technology),
+                    Technology = caller.Technology,
+                    Key = caller.Client?.Address.Key,
                     IsSoft = caller.IsSoft,
                 }
             );

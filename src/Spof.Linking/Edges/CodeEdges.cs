@@ -153,7 +153,10 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             dependency.Technology,
             IsSoft(dependency),
             dependency.IsDirect || setting?.Options.Contains(ConnectionOptions.Direct) == true
-        );
+        )
+        {
+            Client = dependency,
+        };
         if (linker.Link(endpoints, caller, chain) is not { } linked)
         {
             return null;
@@ -174,7 +177,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             }
         }
 
-        var strength = StrengthOf(dependency, linked);
+        var strength = linked.IsSoft ? Strength.Soft : GetStrength(dependency);
         if (linked.Seed is { } seed && strength == Strength.Hard)
         {
             graph.AddDependency(
@@ -220,10 +223,13 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         );
 
     /// <summary>What code connects to is needed unless the code shows a substitute, or shows nothing that would need it.</summary>
-    private static Strength StrengthOf(CodeDependency dependency, LinkedAddress linked) =>
-        linked.IsSoft || dependency.Strength == Strength.Soft ? Strength.Soft
-        : dependency.Strength == Strength.Unknown && dependency.Unknowns.Any(u => u.What == Unknown.Strength) ? Strength.Unknown
-        : Strength.Hard;
+    public static Strength GetStrength(CodeDependency dependency) =>
+        dependency.Strength switch
+        {
+            Strength.Soft => Strength.Soft,
+            Strength.Unknown when dependency.Unknowns.Any(u => u.What == Unknown.Strength) => Strength.Unknown,
+            _ => Strength.Hard,
+        };
 
     /// <summary>Hosts of the value; a bare word counts where an address is wanted. A list of values is a list of hosts.</summary>
     private static ImmutableArray<EndpointAddress> EndpointsOf(
@@ -288,10 +294,13 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             ?? address.UnknownReason
             ?? "the code does not show the address";
         graph.CountEndpoint(resolved: false);
+        graph.AddUnlinkedClient(new(component.Id, dependency.Name, dependency.Technology), dependency);
         graph.AddUnlinked(
             new UnlinkedEndpoint(dependency.Name, reason, component.Id, [], chain)
             {
                 Kind = ComponentKinds.Meant(dependency.Technology),
+                Technology = dependency.Technology,
+                Key = address.Key,
                 IsSoft = IsSoft(dependency),
             }
         );

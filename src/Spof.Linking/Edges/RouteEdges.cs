@@ -8,7 +8,13 @@ internal static class RouteEdges
     {
         foreach (var route in graph.Declaration.Routes.Where(r => graph.Find(r.Id) is null))
         {
-            graph.AddComponent(ComponentFactory.Virtual(route.Id, NameOf(graph, route), ComponentKind.Route, null, [route.At]));
+            var proxy = route.ViaWorkloadId is { } via ? graph.Find(via)?.Id : null;
+            graph.AddComponent(
+                ComponentFactory.Virtual(route.Id, NameOf(graph, route), ComponentKind.Route, null, [route.At]) with
+                {
+                    ServedBy = proxy,
+                }
+            );
         }
     }
 

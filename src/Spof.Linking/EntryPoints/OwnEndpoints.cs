@@ -75,7 +75,10 @@ internal sealed class OwnEndpoints
             .Select(d => d with { From = id, Phase = Phase.Request })
             .ToArray();
         _graph.AddComponent(
-            ComponentFactory.Virtual(id, proxy.Name + " own endpoints", ComponentKind.Route, null, [proxy.Evidence[^1]])
+            ComponentFactory.Virtual(id, proxy.Name + " own endpoints", ComponentKind.Route, null, [proxy.Evidence[^1]]) with
+            {
+                ServedBy = proxy.Id,
+            }
         );
         _graph.ReplaceDependencies(d =>
             d.From == proxy.Id && IsMoved(d)

@@ -80,7 +80,7 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
                 null,
                 outer.Evidence
             );
-            graph.AddComponent(chain);
+            graph.AddComponent(chain with { ServedBy = outer.ServedBy });
             foreach (var need in graph.DependenciesOf(outer.Id))
             {
                 ImmutableArray<string> targets = needs.Contains(need)

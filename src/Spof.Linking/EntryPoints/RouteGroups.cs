@@ -11,8 +11,8 @@ namespace Spof.Linking;
 /// <param name="stated">What the user says of single routes, by the id of the entry point that leads to them.</param>
 internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointSetting> stated)
 {
-    /// <summary>A program with more groups is judged as a whole: nobody would read them.</summary>
-    private const int MaxGroups = 40;
+    /// <summary>A program with more groups is analyzed as a whole, which bounds the size of the graph.</summary>
+    private const int MaxGroups = 200;
 
     /// <summary>What follows the id of a program in that of all its routes together.</summary>
     public const string AnyRoute = "#any route";
@@ -40,15 +40,15 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
         var working = WorkBesideRequests.Find(graph, entryPoints).ToList();
         working.ForEach(w => _work.Add(w.Program.Id, w.Entries));
+        var unresolved = UnresolvedCalls.AddEdges(graph);
         foreach (
-            var program in answering
-                .OfType<Component>()
-                .Concat(working.Select(w => w.Program))
-                .Concat(graph.Ends is null ? [] : graph.Components.ToArray())
+            var program in answering.OfType<Component>().Concat(working.Select(w => w.Program)).Concat(GetCallablePrograms())
         )
         {
             Divide(program);
         }
+
+        unresolved.RecordUses();
 
         // Other repositories may call any program.
         graph.Ends?.Parts.AddRange(
@@ -67,6 +67,13 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
                 .Concat(_ofWork.OrderBy(e => e.Id, StringComparer.Ordinal))
                 .OrderBy(e => e.Tier),
         ];
+    }
+
+    /// <summary>Returns the programs that others may call. A gateway stays whole, because its forwarded routes require all of it.</summary>
+    private Component[] GetCallablePrograms()
+    {
+        var gateways = graph.Components.Select(c => c.ServedBy).ToHashSet();
+        return [.. graph.Components.Where(c => graph.Ends is not null || !gateways.Contains(c.Id))];
     }
 
     /// <summary>True for a route that a statement means by its path, or by method and path.</summary>
@@ -112,7 +119,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         if (groups.Length > 1 || groups is [{ Stated: not null }])
         {
             _groups[program.Id] = groups;
-            TakeApart(program, asked, groups, []);
+            TakeApart(program, asked, groups, [], []);
         }
         else if ((work.Length > 0 && asked.Length > 0) || (groups is [var all] && all.Needs.Any(IsOfOneRoute)))
         {
@@ -121,8 +128,13 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
                 program,
                 asked,
                 [],
-                groups is [var only] ? only.Needs : asked.Select(d => d with { Phase = Phase.Request })
+                groups is [var only] ? only.Needs : asked.Select(d => d with { Phase = Phase.Request }),
+                routes
             );
+        }
+        else
+        {
+            graph.Replace(graph.Find(program.Id)! with { Routes = [.. routes.Select(ProgramRoute.FromEntry)] });
         }
 
         foreach (
@@ -132,14 +144,14 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
                 [
                     new(
                         work[0].Name,
-                        [.. work.Select(e => e.Name)],
+                        [.. work.Select(ProgramRoute.FromEntry)],
                         [.. workGroups.SelectMany(g => g.Needs).DistinctBy(KeyOf)],
                         null
                     ),
                 ]
         )
         {
-            AddWork(program, group, Array.FindAll(work, e => group.Routes.Contains(e.Name)));
+            AddWork(program, group, Array.FindAll(work, e => group.Members.Contains(ProgramRoute.FromEntry(e))));
         }
     }
 
@@ -157,17 +169,17 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         var part = AddPart(
             program,
             IdOf(program.Id, group),
-            $"{program.Name} {group.Label}",
-            group.Needs.Select(n => n with { Phase = Phase.Background })
+            group.Key,
+            group.Needs.Select(n => n with { Phase = Phase.Background }),
+            group.Members
         );
         _ofWork.Add(
             AsStated(
                 group,
-                isAlone: _ofWork.TrueForAll(e => e.Name != group.Stated?.Name),
                 new()
                 {
                     Id = part.Id,
-                    Name = part.Name,
+                    Name = program.Name,
                     Kind = Array.TrueForAll(entries, e => e.Kind == EntryKind.Job)
                         ? EntryPointKind.ScheduledJob
                         : EntryPointKind.Consumer,
@@ -208,10 +220,10 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             from route in routes
             let said = _stated.Find(s => s.Program == program.Id && IsMeant(s.Setting, route.Name)).Setting
             let asked = alike.GetOrAdd((said, AskedBy(route)), _ => NeedsOf(route))
-            group (route.Name, asked.Needs) by (Stated: said, asked.Key) into g
+            group (Route: ProgramRoute.FromEntry(route), asked.Needs) by (Stated: said, asked.Key) into g
             select new RouteGroup(
-                g.First().Name,
-                [.. g.Select(r => r.Name)],
+                g.First().Route.Name,
+                [.. g.Select(r => r.Route)],
                 [.. g.Select(r => r.Needs).Distinct().SelectMany(n => n).DistinctBy(Text)],
                 g.Key.Stated
             )
@@ -256,12 +268,12 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             .Select(g =>
                 g with
                 {
-                    Routes = g.Routes.RemoveAll(r =>
-                        !taken.Covers(RequestPath.FromPattern(r[(r.IndexOf(' ', StringComparison.Ordinal) + 1)..]))
+                    Members = g.Members.RemoveAll(r =>
+                        !taken.Covers(RequestPath.FromPattern(r.Name[(r.Name.IndexOf(' ', StringComparison.Ordinal) + 1)..]))
                     ),
                 }
             )
-            .Where(g => !g.Routes.IsEmpty)
+            .Where(g => !g.Members.IsEmpty)
             .ToArray();
         return below.Length > 0 ? below : groups;
     }
@@ -363,7 +375,13 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         };
     }
 
-    private void TakeApart(Component program, Dependency[] asked, RouteGroup[] groups, IEnumerable<Dependency> ofAll)
+    private void TakeApart(
+        Component program,
+        Dependency[] asked,
+        RouteGroup[] groups,
+        IEnumerable<Dependency> ofAll,
+        ProgramEntry[] ungrouped
+    )
     {
         // Who calls the program by its name may mean any of its routes.
         var any = program.Id + AnyRoute;
@@ -383,10 +401,10 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
                     }
                     : d
         );
-        AddPart(program, any, $"{program.Name}, any route", ofAll);
+        AddPart(program, any, "(any route)", ofAll, [.. ungrouped.Select(ProgramRoute.FromEntry)]);
         foreach (var group in groups)
         {
-            var part = AddPart(program, IdOf(program.Id, group), $"{program.Name} {group.Label}", group.Needs);
+            var part = AddPart(program, IdOf(program.Id, group), group.Key, group.Needs, group.Members);
             graph.AddDependency(
                 new Dependency
                 {
@@ -399,11 +417,18 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         }
     }
 
-    private Component AddPart(Component program, string id, string name, IEnumerable<Dependency> needs)
+    private Component AddPart(
+        Component program,
+        string id,
+        string label,
+        IEnumerable<Dependency> needs,
+        ImmutableArray<ProgramRoute> routes
+    )
     {
-        var part = ComponentFactory.Virtual(id, name, ComponentKind.Route, null, [program.Evidence[^1]]) with
+        var part = ComponentFactory.Virtual(id, $"{program.Name} {label}", ComponentKind.Route, null, [program.Evidence[^1]]) with
         {
             PartOf = program.Id,
+            Routes = routes,
         };
         graph.AddComponent(part);
         graph.AddDependency(
@@ -434,19 +459,20 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         var part = whole with
         {
             Id = $"{whole.Id}#{group.Key}",
-            Name = $"{whole.Name} {group.Label}",
+
             ComponentId = id,
             Routes = group.Routes,
         };
-        return AsStated(group, isAlone: _groups[program.Id].Count(g => g.Stated == group.Stated) == 1, part);
+        return AsStated(group, part);
     }
 
-    private static EntryPoint AsStated(RouteGroup group, bool isAlone, EntryPoint found) =>
+    private static EntryPoint AsStated(RouteGroup group, EntryPoint found) =>
         group.Stated is not { } said
             ? found
             : found with
             {
-                Name = isAlone ? said.Name : $"{said.Name} {group.Label}",
+                Name = said.Name,
+                IsNamedByUser = true,
                 Tier = said.Tier ?? found.Tier,
                 Owner = said.Owner ?? found.Owner,
                 Target = said.Target ?? found.Target,
@@ -461,7 +487,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         var id = $"{route.Id}#{group.Key}";
         if (graph.Find(id) is null)
         {
-            graph.AddComponent(route with { Id = id, Aliases = [], Name = $"{route.Name} {group.Label}" });
+            graph.AddComponent(route with { Id = id, Aliases = [], Name = $"{route.Name} {group.Key}" });
             foreach (var way in graph.DependenciesOf(route.Id))
             {
                 graph.AddDependency(way with { From = id, Targets = [.. way.Targets.Select(t => t == any ? target : t)] });
@@ -486,18 +512,16 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
 /// <summary>Routes of a program that need the same.</summary>
 /// <param name="Key">One of them, which names the group.</param>
-/// <param name="Routes">Method and path of each.</param>
+/// <param name="Members">The routes.</param>
 /// <param name="Needs">What they need beside the program.</param>
 /// <param name="Stated">What the user says of them; null for the rest.</param>
 internal sealed record RouteGroup(
     string Key,
-    ImmutableArray<string> Routes,
+    ImmutableArray<ProgramRoute> Members,
     ImmutableArray<Dependency> Needs,
     EntryPointSetting? Stated
 )
 {
-    private const int Named = 3;
-
-    public string Label =>
-        string.Join(", ", Routes.Take(Named)) + (Routes.Length > Named ? $" and {Routes.Length - Named} more" : "");
+    /// <summary>The names of the routes.</summary>
+    public ImmutableArray<string> Routes => [.. Members.Select(route => route.Name)];
 }

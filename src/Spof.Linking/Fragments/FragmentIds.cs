@@ -45,10 +45,7 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
             [
                 .. target.EntryPoints.Select(e => e with { Id = Id(e.Id), Name = Name(e.Name), ComponentId = Id(e.ComponentId) }),
             ],
-            Unlinked =
-            [
-                .. target.Unlinked.Select(u => u.IsProject ? u : u with { From = Id(u.From), Candidates = Ids(u.Candidates) }),
-            ],
+            Unlinked = [.. target.Unlinked.Select(u => u.IsProject ? u : Apply(u))],
             Unreached = Ids(target.Unreached),
         };
 
@@ -95,6 +92,7 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
             Survives = Ids(finding.Survives),
             NotKnown = Ids(finding.NotKnown),
             Witness = Ids(finding.Witness),
+            Services = [.. finding.Services.Select(s => s with { ServiceId = Id(s.ServiceId), Name = Name(s.Name) })],
         };
 
     private static string Below(string start, string id) =>
@@ -113,6 +111,14 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
             ),
             Placements = [],
             Failover = Failover.Unknown,
+        };
+
+    private UnlinkedEndpoint Apply(UnlinkedEndpoint endpoint) =>
+        endpoint with
+        {
+            From = Id(endpoint.From),
+            Candidates = Ids(endpoint.Candidates),
+            UsedBy = endpoint.UsedBy?.Select(use => use with { ComponentId = Id(use.ComponentId) }).ToImmutableArray(),
         };
 
     private ImmutableArray<string> Ids(ImmutableArray<string> ids) => [.. ids.Select(Id)];
@@ -137,6 +143,7 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
                 Repository = repository,
                 LivesOn = component.LivesOn is null ? null : Id(component.LivesOn),
                 PartOf = component.PartOf is null ? null : Id(component.PartOf),
+                ServedBy = component.ServedBy is null ? null : Id(component.ServedBy),
                 Projects = [.. component.Projects.Select(CodeId)],
                 SharedParts = [.. component.SharedParts.Select(p => p with { Id = Id(p.Id) })],
                 Placements =

@@ -38,6 +38,7 @@ internal static class StatedEntryPoints
                     result[i] = result[i] with
                     {
                         Name = setting.Name,
+                        IsNamedByUser = true,
                         Tier = setting.Tier ?? result[i].Tier,
                         Owner = setting.Owner ?? result[i].Owner,
                         Target = setting.Target ?? result[i].Target,
@@ -56,6 +57,7 @@ internal static class StatedEntryPoints
                     {
                         Id = named.Id,
                         Name = setting.Name,
+                        IsNamedByUser = true,
                         Kind = EntryPointKind.Declared,
                         ComponentId = named.Id,
                         Tier = setting.Tier ?? 1,

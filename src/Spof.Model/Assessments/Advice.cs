@@ -45,7 +45,7 @@ public sealed record Advice
     /// <summary>Id of the component or domain that is changed.</summary>
     public required string NodeId { get; init; }
 
-    /// <summary>What to do, in one sentence.</summary>
+    /// <summary>What to do with the component or domain. Several steps are given in their order.</summary>
     public required string Text { get; init; }
 
     /// <summary>What to look at first, because the change has a price of its own.</summary>
@@ -53,6 +53,9 @@ public sealed record Advice
 
     /// <summary>Ids of the entry points that stop today when the changed node is lost and then go on, the most critical first.</summary>
     public ImmutableArray<string> Keeps { get; init; } = [];
+
+    /// <summary>The services that are down today when the node fails, and that survive this failure after the change.</summary>
+    public ImmutableArray<ServiceImpact> Services { get; init; } = [];
 
     /// <summary>What the system is like with this change alone.</summary>
     public required ChangeEffect Effect { get; init; }
@@ -73,7 +76,7 @@ public sealed record ChangeEffect
     public ImmutableArray<AvailabilityGain> Gains { get; init; } = [];
 
     /// <summary>
-    /// Minutes a year that the entry points win together, each by its better mode, and weighted by criticality: tier 0 counts four times, tier 3 once.
+    /// Minutes of downtime a year that the services save together, each by the entry point that saves most, and weighted by criticality: tier 0 counts four times, tier 3 once.
     /// </summary>
     public double Worth { get; init; }
 

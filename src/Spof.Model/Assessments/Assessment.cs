@@ -182,6 +182,9 @@ public enum FindingLevel
 /// <summary>One thing to tell: what is wrong, why it can stop the system, how to fix it.</summary>
 public sealed record Finding
 {
+    /// <summary>The largest number of characters in a <see cref="Message"/>. Lists belong in the other members.</summary>
+    public const int MaxMessageLength = Text.MessageText.MaxLength;
+
     public required string RuleId { get; init; }
 
     public required FindingLevel Level { get; init; }
@@ -189,7 +192,7 @@ public sealed record Finding
     /// <summary>What decided the level, in words; null where an earlier version did not say it.</summary>
     public string? LevelReason { get; init; }
 
-    /// <summary>One sentence that stands alone, ends with a period, names in single quotes.</summary>
+    /// <summary>The problem, its consequence and the action, in at most <see cref="MaxMessageLength"/> characters.</summary>
     public required string Message { get; init; }
 
     /// <summary>Logical id of the node it is about.</summary>
@@ -213,6 +216,9 @@ public sealed record Finding
     /// <summary>Ids of the entry points that stop, in order.</summary>
     public ImmutableArray<string> Stops { get; init; } = [];
 
+    /// <summary>The services that the finding takes down or affects, including those that only other services call.</summary>
+    public ImmutableArray<ServiceImpact> Services { get; init; } = [];
+
     /// <summary>Ids of the first entry points of the same target that do not stop; of a large system not all of them.</summary>
     public ImmutableArray<string> Survives { get; init; } = [];
 
@@ -235,7 +241,7 @@ public sealed record Finding
 
     public required Verdict Verdict { get; init; }
 
-    /// <summary>What to do, cheapest first.</summary>
+    /// <summary>What to do. The first sentence is the action; further sentences give details and caveats.</summary>
     public required string Fix { get; init; }
 
     /// <summary>
@@ -261,18 +267,22 @@ public sealed record Finding
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsInBaseline { get; init; }
 
-    /// <summary>True for a single point of failure that is certain and worth a warning: one loss stops requests.</summary>
+    /// <summary>True when the finding is about the failure of a component or a failure domain, alone or as one of a pair.</summary>
+    [JsonIgnore]
+    public bool IsAboutFailure => Class is not null || RuleId is "SPOF7010" or "SPOF7011";
+
+    /// <summary>True when one failure certainly takes down requests or background work, and the finding is at least a warning.</summary>
     [JsonIgnore]
     public bool StopsAlone =>
         this
             is {
-                    Nodes.IsEmpty: true,
-                    Stops.IsEmpty: false,
-                    Verdict: Verdict.Certain,
-                    Level: > FindingLevel.Note,
-                    Modes: not [Mode.Start]
-                }
-                and ({ Class: not null } or { RuleId: "SPOF7010" or "SPOF7011" });
+                Nodes.IsEmpty: true,
+                Stops.IsEmpty: false,
+                Verdict: Verdict.Certain,
+                Level: > FindingLevel.Note,
+                Modes: not [Mode.Start]
+            }
+        && IsAboutFailure;
 
     /// <summary>
     /// The line that a person would change; null without any evidence. Of a finding about code, the code. Nobody here can change an outside host, so of one of those the call

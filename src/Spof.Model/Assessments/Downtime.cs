@@ -14,10 +14,10 @@ public static class Downtime
     /// <param name="isStated">True when all figures behind it are the user's.</param>
     public static string Text(double minutes, bool isStated) => isStated ? Exact(minutes) : About(minutes);
 
-    /// <summary>Such as "about 4 hours a year"; "not known" for null.</summary>
+    /// <summary>Such as "about 4 hours a year"; "unknown" for null.</summary>
     /// <inheritdoc cref="Text"/>
     public static string InYear(double? minutes, bool isStated) =>
-        minutes is { } known ? Text(known, isStated) + " a year" : "not known";
+        minutes is { } known ? Text(known, isStated) + " a year" : "unknown";
 
     /// <summary>Such as "40 seconds", "12 minutes", "4.4 hours" or "131 hours".</summary>
     public static string Exact(double minutes) =>

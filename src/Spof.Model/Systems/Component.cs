@@ -157,6 +157,16 @@ public sealed record Component
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? PartOf { get; init; }
 
+    /// <summary>For a route of a proxy: the id of the workload that runs the proxy; otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ServedBy { get; init; }
+
+    /// <summary>The routes, consumers and jobs that are down when this component is. Each belongs to exactly one component.</summary>
+    public ImmutableArray<ProgramRoute> Routes { get; init; } = [];
+
+    /// <summary>What in its code works only while a single instance runs; a code rule warns about each as soon as two do.</summary>
+    public ImmutableArray<ScaleOutBlocker> ScaleOutBlockers { get; init; } = [];
+
     /// <summary>In a merged system, the name of the repository that declares it; null for an external host.</summary>
     public string? Repository { get; init; }
 
@@ -168,6 +178,11 @@ public sealed record Component
 
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 }
+
+/// <summary>State, keys or a timer that must leave the process before a second instance can run.</summary>
+/// <param name="Name">What it is, such as "CartStore._carts" or "the Data Protection keys".</param>
+/// <param name="IsTimer">True for periodic work that every instance would repeat; false for data that instances would not share.</param>
+public sealed record ScaleOutBlocker(string Name, bool IsTimer = false);
 
 public enum DomainKind
 {

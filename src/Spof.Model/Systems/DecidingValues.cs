@@ -6,13 +6,14 @@ public static class DecidingValues
     /// <summary>One for each value: null where it is known, else what is missing. What one caller needs counts once, and only where it is open.</summary>
     public static IEnumerable<Unknown?> Of(ImmutableArray<Component> components, IEnumerable<Dependency> dependencies)
     {
-        var names = new Lazy<Dictionary<string, string>>(() =>
-            components.ToDictionary(c => c.Id, c => c.Name, StringComparer.Ordinal)
+        var programs = new Lazy<Dictionary<string, string>>(() =>
+            components.ToDictionary(c => c.Id, c => c.PartOf ?? c.Id, StringComparer.Ordinal)
         );
+        var names = new Lazy<Dictionary<string, string>>(() => GetServiceNames(components));
         foreach (
             var open in dependencies
                 .Where(d => d.Strength == Strength.Unknown && (d.Phase & Phase.Request) != 0)
-                .DistinctBy(d => d.From, StringComparer.Ordinal)
+                .DistinctBy(d => programs.Value.GetValueOrDefault(d.From, d.From), StringComparer.Ordinal)
         )
         {
             var called = string.Join(", ", open.Targets.Select(id => names.Value.GetValueOrDefault(id, id)));
@@ -36,6 +37,13 @@ public static class DecidingValues
                     : null;
             }
         }
+    }
+
+    /// <summary>Returns the name of each component by its id. A group of routes has the name of its program.</summary>
+    private static Dictionary<string, string> GetServiceNames(ImmutableArray<Component> components)
+    {
+        var names = components.ToDictionary(c => c.Id, c => c.Name, StringComparer.Ordinal);
+        return components.ToDictionary(c => c.Id, c => names.GetValueOrDefault(c.PartOf ?? c.Id, c.Name), StringComparer.Ordinal);
     }
 
     private static Unknown Missing(

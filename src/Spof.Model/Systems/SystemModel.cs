@@ -212,9 +212,18 @@ public sealed record EntryPoint
     /// <summary>Logical id: of the exposing object, with <c>#path</c> where it has several routes.</summary>
     public required string Id { get; init; }
 
+    /// <summary>A short name. The entry points for the groups of routes of one program share it; see <see cref="Routes"/>.</summary>
     public required string Name { get; init; }
 
+    /// <summary>True when <c>spof.yml</c> gives the name.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsNamedByUser { get; init; }
+
     public required EntryPointKind Kind { get; init; }
+
+    /// <summary>True for consumers and scheduled jobs.</summary>
+    [JsonIgnore]
+    public bool IsBackground => Kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob;
 
     /// <summary>The component that answers: a workload or a route.</summary>
     public required string ComponentId { get; init; }
@@ -248,6 +257,9 @@ public sealed record EntryPoint
 
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
+    /// <summary>Returns the name with the first route, for tables in which entry points with the same name must differ.</summary>
+    public string Describe() => Routes.IsEmpty ? Name : $"{Name} ({Phrases.List(Routes, 1)})";
+
     /// <summary>The target that holds for a mode; null where none is declared.</summary>
     public double? TargetOf(Mode mode) =>
         mode switch
@@ -256,31 +268,6 @@ public sealed record EntryPoint
             Mode.Write => WriteTarget ?? Target,
             _ => null,
         };
-}
-
-/// <param name="Text">Host as written.</param>
-/// <param name="Reason">The reason why it is unresolved.</param>
-/// <param name="From">Id of the component or project that names it.</param>
-/// <param name="Candidates">Ids with similar names, best first.</param>
-/// <param name="Evidence">Where it is named.</param>
-public sealed record UnlinkedEndpoint(
-    string Text,
-    string Reason,
-    string From,
-    ImmutableArray<string> Candidates,
-    ImmutableArray<Evidence> Evidence
-)
-{
-    /// <summary>The kind of component that the caller expects, <see cref="ComponentKind.Workload"/> for a service; null if unknown.</summary>
-    public ComponentKind? Kind { get; init; }
-
-    /// <summary>True if no request fails without it: telemetry, calls with a fallback, and calls made only at startup.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsSoft { get; init; }
-
-    /// <summary>True for a deployable project that no workload runs: it names itself, and is no endpoint.</summary>
-    [JsonIgnore]
-    public bool IsProject => From == "code:" + Text;
 }
 
 /// <summary>The share of endpoints and values that are known.</summary>

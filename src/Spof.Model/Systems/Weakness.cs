@@ -29,6 +29,22 @@ public sealed record Remedy(string Change, string? Caution = null)
 {
     /// <summary>Both, as a person reads them.</summary>
     public override string ToString() => Caution is null ? Change : $"{Change} {Caution}";
+
+    /// <summary>Returns the action of a fix, which is its first sentence.</summary>
+    public static string GetAction(string fix) => Phrases.GetFirstSentence(fix);
+
+    /// <summary>Returns the action of a fix without the details that follow a colon or a parenthesis.</summary>
+    public static string GetShortAction(string fix)
+    {
+        var action = GetAction(fix);
+        string[] separators = [": ", " ("];
+        var end = separators
+            .Select(s => action.IndexOf(s, StringComparison.Ordinal))
+            .Where(at => at > 0)
+            .DefaultIfEmpty(-1)
+            .Min();
+        return end < 0 ? action : action[..end] + ".";
+    }
 }
 
 /// <summary>A setting that makes a failure worse than necessary. The fix is to change the setting, not to add an instance.</summary>

@@ -58,7 +58,7 @@ public static partial class ChangeReport
     {
         var changes = assessment.Changes!;
         var findings = changes.Findings.Select(c => new Row(
-            Words.Describe(c.Kind),
+            Words.Describe<ChangeKind>(c.Kind),
             c.RuleId,
             SarifText.LevelOf(c.Now?.Level ?? c.Level),
             c.NodeId,

@@ -5,14 +5,14 @@ internal static class ChangeText
 {
     private const int MostDangling = 5;
 
-    /// <summary>Such as "1 new, 1 gone, 8 in all", of errors and warnings.</summary>
+    /// <summary>Such as "1 new, 1 resolved, 8 in total", of errors and warnings.</summary>
     public static string Counts(Assessment assessment, SystemChanges changes) =>
         string.Join(
             ", ",
             changes
                 .Notable.GroupBy(c => c.Kind, (kind, same) => $"{same.Count()} {Words.Describe(kind)}")
                 .DefaultIfEmpty("nothing new")
-                .Append($"{assessment.OpenFindings.Count(f => f.Level >= FindingLevel.Warning)} in all")
+                .Append($"{assessment.OpenFindings.Count(f => f.Level >= FindingLevel.Warning)} in total")
         );
 
     public static string Sentence(FindingChange change, SystemChanges changes) =>
@@ -21,17 +21,17 @@ internal static class ChangeText
             { Now: null } => changes.Parts.FirstOrDefault(p => p.Id == change.NodeId) switch
             {
                 { Now: { } instances } => $"Now {instances} {(instances.Max == 1 ? "instance" : "instances")}.",
-                not null => "It is no part of the system any more.",
+                not null => "It was removed from the system.",
                 _ => $"No longer found: {RuleBook.Find(change.RuleId)?.Title ?? change.RuleId}.",
             },
             { Kind: ChangeKind.Worse, AlsoStops.IsEmpty: false } or { Before.IsAccepted: true, Kind: ChangeKind.Accepted } =>
-                $"It now also stops {Words.List(change.AlsoStops, 4)}.",
+                $"It now also takes down {Phrases.List(change.AlsoStops, 4)}.",
             { Kind: ChangeKind.Worse } when change.Now.Level == change.Before!.Level =>
                 $"{change.Now.Message} It ran {change.Before.Instances} instances before.",
             { Kind: ChangeKind.Accepted, Now.Acceptance: { } taken } => $"{change.Now.Message} Accepted {Words.Describe(taken)}",
-            { Kind: ChangeKind.Moved } => $"It stood in {change.Before!.Path}.",
+            { Kind: ChangeKind.Moved } => $"It moved from {change.Before!.Path}.",
             { Kind: ChangeKind.Worse or ChangeKind.Uncertain or ChangeKind.Better } =>
-                $"{change.Now.Message} Its level was {SarifText.LevelOf(change.Before!.Level)}.",
+                $"{change.Now.Message} Its severity was {SarifText.LevelOf(change.Before!.Level)}.",
             _ => change.Now.Message,
         };
 
@@ -39,7 +39,7 @@ internal static class ChangeText
     public static IEnumerable<(string EntryPoints, string Before, string Now)> Downtimes(SystemChanges changes) =>
         changes.Downtimes.GroupBy(
             d => (Before: Downtime.InYear(d.Before, d.IsStated), Now: Downtime.InYear(d.Now, d.IsStated)),
-            (figures, same) => (Words.List(same.Select(d => d.EntryPoint), 4), figures.Before, figures.Now)
+            (figures, same) => (Phrases.List(same.Select(d => d.EntryPoint).Distinct(), 4), figures.Before, figures.Now)
         );
 
     /// <summary>What a reviewer must know before all else.</summary>
@@ -49,26 +49,26 @@ internal static class ChangeText
         if (assessment.Basis != AnswerBasis.Deployment)
         {
             yield return assessment.Basis == AnswerBasis.TooLittle
-                ? "No verdict: too little is known of what deploys this system."
-                : "Judged by its code alone: nothing that was read deploys this system.";
+                ? "Inconclusive: too little is known about the deployment."
+                : "Only the code was analyzed: no deployment was found.";
         }
 
         if (assessment.Changes?.Broken is [var broken, ..])
         {
-            yield return $"No verdict: {broken.At} can no longer be read. {broken.Reason}";
+            yield return $"Inconclusive: {broken.At} can no longer be read. {broken.Reason}";
         }
 
         foreach (var address in (assessment.Changes?.Dangling ?? []).Take(MostDangling))
         {
             var written = address.Evidence.LastOrDefault(hop => hop.Layer == EvidenceLayer.Config)
                 ?? address.Evidence.LastOrDefault();
-            yield return $"No verdict: '{address.Text}' no longer runs, and is still needed{(written is null ? "" : $" at {written.At}")}. Bring it back, or change the address. "
-                + $"Where it runs elsewhere under the same name, say so in spof.yml: links: [{{ from: \"{address.From}\", to: \"host:{address.Text}\" }}].";
+            yield return $"Inconclusive: '{address.Text}' no longer runs, but is still required{(written is null ? "" : $" at {written.At}")}. Restore it, or change the address. "
+                + $"If it runs elsewhere under the same name, add this to spof.yml: links: [{{ from: \"{address.From}\", to: \"host:{address.Text}\" }}].";
         }
 
         if (assessment.Changes?.KnownBefore is { } before)
         {
-            yield return $"Less is known than before, {known} instead of {Words.Known(before)}: what is gone may only be out of sight.";
+            yield return $"Coverage fell from {Words.Known(before)} to {known}, so a resolved finding may only be hidden.";
         }
     }
 
@@ -80,12 +80,12 @@ internal static class ChangeText
             is [_, ..] hosts
         )
         {
-            yield return $"New third parties: {Words.List(hosts)}.";
+            yield return $"New third parties: {Phrases.List(hosts)}.";
         }
 
         if (assessment.OpenFindings.Where(f => f.Acceptance is not null).Select(f => f.NodeName).ToArray() is [_, ..] expired)
         {
-            yield return $"Back, because their acceptance has ended: {Words.List(expired)}.";
+            yield return $"Open again, because the acceptance expired: {Phrases.List(expired)}.";
         }
 
         if (
@@ -96,12 +96,12 @@ internal static class ChangeText
             is [_, ..] ending
         )
         {
-            yield return $"Accepted risks that end soon: {Words.List(ending)}.";
+            yield return $"Accepted risks that expire soon: {Phrases.List(ending)}.";
         }
 
         if (assessment.Changes?.Findings.Count(c => c is { Kind: ChangeKind.New, Level: FindingLevel.Note }) is > 0 and var notes)
         {
-            yield return $"{Words.Count(notes, "note is", "notes are")} new.";
+            yield return $"{Phrases.Count(notes, "note is", "notes are")} new.";
         }
     }
 }

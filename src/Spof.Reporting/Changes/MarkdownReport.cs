@@ -61,8 +61,8 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
 
         var end =
             string.Concat(ChangeText.Remarks(assessment).Select(remark => Escape(remark) + "\n\n"))
-            + $"{(run.Gate is null ? "" : $"{(run.ExitCode == 0 ? "✅" : "❌")} Gate: {Escape(run.Gate)} · ")}{Words.Known(assessment.System.Coverage.Share)} known · spof {run.ToolVersion}\n";
-        const string Cut = "More does not fit here; the report has all.\n\n";
+            + $"{(run.Gate is null ? "" : $"{(run.ExitCode == 0 ? "✅" : "❌")} Gate: {Escape(run.Gate)} · ")}coverage {Words.Known(assessment.System.Coverage.Share)} · spof {run.ToolVersion}\n";
+        const string Cut = "The rest does not fit here. See the full report.\n\n";
         var isCut = false;
         Append(FindingRows(), most / 2);
         Append(DowntimeRows(), most * 2 / 3);
@@ -90,22 +90,28 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     private static IEnumerable<string> Lines(string table) =>
         table.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line + "\n");
 
-    private string Counts() =>
-        assessment.Changes is { } changes ? ChangeText.Counts(assessment, changes)
-        : _rows.Length > 0
-            ? string.Join(
-                ", ",
-                _rows.GroupBy(r => SarifText.LevelOf(r.Level), (level, same) => Words.Count(same.Count(), level, level + "s"))
-            )
-        : assessment.Basis == AnswerBasis.Deployment && assessment.System.Coverage.Share == 1 ? "no error and no warning"
-        : "none found in what is known";
+    private string Counts()
+    {
+        if (assessment.Changes is { } changes)
+        {
+            return ChangeText.Counts(assessment, changes);
+        }
+
+        var headline = new Headline(assessment);
+        if (headline.Findings.IsEmpty)
+        {
+            return headline.IsAllClear ? "no errors or warnings" : "none confirmed";
+        }
+
+        return headline.DescribeLevels();
+    }
 
     private IEnumerable<string> FindingRows() =>
         _rows.Length == 0
             ? []
             : Lines(
                 Table(
-                    ["", "what", "", "where"],
+                    ["Severity", "Component", "Finding", "Location"],
                     _rows.Select(change =>
                         new[]
                         {
@@ -124,7 +130,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
             ? []
             : Lines(
                 Table(
-                    ["estimated downtime of", "before", "now"],
+                    ["Estimated downtime", "Before", "Now"],
                     ChangeText.Downtimes(changes).Select(d => new[] { Escape(d.EntryPoints), d.Before, d.Now })
                 )
             );
@@ -139,10 +145,16 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
             .Concat(assessment.Changes!.Parts.Select(p => p.Id))
         let graph = new GraphSlice(assessment, target, map, map.Around(changed.Select(map.PositionOf).OfType<int>(), 1))
         where graph.Edges.Length is > 0 and <= MostEdges
-        select $"<details><summary>The changed part of the system</summary>\n\n```mermaid\n{GraphExport.Text(graph, GraphFormat.Mermaid)}```\n\n</details>\n\n";
+        select $"<details><summary>Changed components</summary>\n\n```mermaid\n{GraphExport.Text(graph, GraphFormat.Mermaid)}```\n\n</details>\n\n";
+
+    private static string DescribeServices(Finding finding) =>
+        finding.Services.IsEmpty
+            ? ""
+            : $"**{ImpactText.GetVerb(finding)}** {Escape(Phrases.List(finding.Services.Select(s => s.Describe()), most: 10))}\n\n";
 
     private string Details(Finding finding) =>
-        $"<details><summary>Why, and what to do: <code>{WebUtility.HtmlEncode(SafeText.MakeSafe(finding.NodeName))}</code></summary>\n\n"
+        $"<details><summary>Evidence and fix: <code>{WebUtility.HtmlEncode(SafeText.MakeSafe(finding.NodeName))}</code></summary>\n\n"
+        + DescribeServices(finding)
         + string.Concat(
             finding
                 .Chain.Take(8)

@@ -48,7 +48,7 @@ public sealed class SystemChecks
         return new(
             "C#",
             isAsWished ? CheckState.Ok : CheckState.Warning,
-            $"{Words.Projects(_load)}, {Words.Count(_load.Files, "file", "files")}"
+            $"{Words.Projects(_load)}, {Phrases.Count(_load.Files, "file", "files")}"
         )
         {
             Details = [.. _load.ReadFromSourceBecause.Select(r => $"{r.Value} from source because {r.Key}")],
@@ -64,7 +64,7 @@ public sealed class SystemChecks
             yield return new(
                 "project files",
                 CheckState.Warning,
-                $"{Words.Count(statements.Length, "statement", "statements")} can only be evaluated by MSBuild"
+                $"{Phrases.Count(statements.Length, "statement", "statements")} can only be evaluated by MSBuild"
             )
             {
                 Details = statements,
@@ -136,7 +136,7 @@ public sealed class SystemChecks
         select new SystemCheck(
             "infrastructure",
             CheckState.Warning,
-            $"{format.Key} deploys all or part of the system. {Words.Count(format.Sum(g => g.Files), "file was", "files were")} not read."
+            $"{format.Key} deploys all or part of the system. {Phrases.Count(format.Sum(g => g.Files), "file was", "files were")} not read."
         )
         {
             Details = [.. format.Select(Text)],
@@ -200,9 +200,10 @@ public sealed class SystemChecks
 
     private static string CountComponents(DeploymentTarget target)
     {
-        var services = target.Components.Count(c => c.Kind is ComponentKind.Workload or ComponentKind.Gateway);
-        var others = target.Components.Count(c => c.Kind != ComponentKind.Route) - services;
-        return $"{Words.Count(services, "service", "services")}, {Words.Count(others, "other component", "other components")}";
+        var map = new ServiceMap(target);
+        var services = map.Services.Length;
+        var others = target.Components.Count(c => c.Kind != ComponentKind.Route && map.Find(c.Id) is null);
+        return $"{Phrases.Count(services, "service", "services")}, {Phrases.Count(others, "other component", "other components")}";
     }
 
     private IEnumerable<SystemCheck> Endpoints()
@@ -243,7 +244,7 @@ public sealed class SystemChecks
             yield return new(
                 "deployment",
                 CheckState.Warning,
-                $"{Words.Count(unlinked[true].Count(), "project", "projects")} not deployed by any manifest"
+                $"{Phrases.Count(unlinked[true].Count(), "project", "projects")} not deployed by any manifest"
             )
             {
                 Details = [.. unlinked[true].Select(Words.Describe)],
@@ -278,7 +279,7 @@ public sealed class SystemChecks
             yield return new(
                 "settings",
                 CheckState.Warning,
-                $"{Words.Count(_system.Remarks.Length, "entry does", "entries do")} not apply"
+                $"{Phrases.Count(_system.Remarks.Length, "entry does", "entries do")} not apply"
             )
             {
                 Details = [.. _system.Remarks.Select(r => $"{r.At}: {r.Text}")],

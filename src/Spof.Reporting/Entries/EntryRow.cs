@@ -16,7 +16,10 @@ public sealed record EntryRow(
     ImmutableArray<SourcePosition> Way
 )
 {
-    /// <summary>Stands for the dependency where the entry asks nobody.</summary>
+    /// <summary>The kind of the entry.</summary>
+    public EntryKind Kind { get; init; }
+
+    /// <summary>Stands for the dependency when the entry makes no remote call.</summary>
     public const string None = "-";
 
     /// <summary>Stands for the dependency where the entry was not followed to its end.</summary>
@@ -24,13 +27,12 @@ public sealed record EntryRow(
 
     /// <summary>The rows of a system, by program and entry; what is hard comes first.</summary>
     /// <param name="projects">All projects of the scan, the programs with the dependencies of the projects that they reference.</param>
-    /// <param name="program">The only program that is asked about, by its name; null for all.</param>
-    public static ImmutableArray<EntryRow> RowsOf(ImmutableArray<CodeProject> projects, string? program)
+    public static ImmutableArray<EntryRow> RowsOf(ImmutableArray<CodeProject> projects)
     {
         return
         [
             .. from project in projects
-            where program is null || project.AssemblyName.Equals(program, StringComparison.OrdinalIgnoreCase)
+
             let dependencies = project.Dependencies.GroupBy(d => d.Id).ToDictionary(g => g.Key, g => g.First())
             from entry in project.Entries
             let open = entry.Unknowns.Select(u => new EntryRow(
@@ -54,7 +56,10 @@ public sealed record EntryRow(
                 ))
                 .Concat(open)
                 .DefaultIfEmpty(new(project.AssemblyName, entry.Name, None, "none", null, entry.At is { At: var at } ? [at] : []))
-            select row,
+            select row with
+            {
+                Kind = entry.Kind,
+            },
         ];
     }
 

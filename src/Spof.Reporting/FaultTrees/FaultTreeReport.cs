@@ -17,7 +17,7 @@ public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solutio
     {
         output.WriteLine($"Fault tree {SafeText.MakeSafe(_tree.Name)}, top event {SafeText.MakeSafe(_tree.TopName)}");
         output.WriteLine(
-            $"{Words.Count(_tree.Gates.Length, "gate", "gates")}, {Words.Count(_tree.Events.Length, "basic event", "basic events")}"
+            $"{Phrases.Count(_tree.Gates.Length, "gate", "gates")}, {Phrases.Count(_tree.Events.Length, "basic event", "basic events")}"
         );
         output.WriteLine();
         WriteCutSets();

@@ -1,4 +1,5 @@
 using Spof.Analysis;
+using Spof.Text;
 
 namespace Spof.Reporting;
 
@@ -7,6 +8,13 @@ internal sealed class PageContent(Assessment assessment, string version)
 {
     /// <summary>Of findings, and of the rows of a table; the result in JSON has all.</summary>
     public const int MostRows = 1000;
+
+    /// <summary>The services that have a summary and a list of dependencies; resolving them costs time in a large system.</summary>
+    private const int MostSummaries = 200;
+
+    private const int MostUrgentFindings = 50;
+    private const int MostNames = 12;
+    private const int SummaryWidth = 160;
 
     /// <summary>Each fix that can be tried out brings a model of its own: so many components of them all together.</summary>
     private const int RoomForFixes = 3000;
@@ -26,6 +34,8 @@ internal sealed class PageContent(Assessment assessment, string version)
     ];
 
     private readonly Ownership _ownership = new(assessment.System);
+    private readonly Headline _headline = new(assessment);
+    private readonly Dictionary<DeploymentTarget, ServiceSummaries> _summaries = new(ReferenceEqualityComparer.Instance);
 
     public PageTarget[] Overview() => Array.ConvertAll(_judged, one => Overview(one.Target, one.Map));
 
@@ -40,10 +50,12 @@ internal sealed class PageContent(Assessment assessment, string version)
             finding.NodeId,
             finding.NodeName,
             finding.Message,
+            ImpactText.GetVerb(finding),
+            [.. finding.Services.Take(MostUrgentFindings).Select(s => ImpactText.DescribeRoutes(s, MostNames))],
             finding.Fix,
             string.Join(
                 "; ",
-                finding.Unknowns.Take(3).Select(unknown => "not known is " + Words.Describe(unknown)).Prepend(finding.LevelReason)
+                finding.Unknowns.Take(3).Select(unknown => "unknown " + Words.Describe(unknown)).Prepend(finding.LevelReason)
             ),
             [
                 .. finding.Chain.Select(hop => new PageHop(
@@ -62,52 +74,25 @@ internal sealed class PageContent(Assessment assessment, string version)
     private PageTarget Overview(DeploymentTarget target, ComponentMap map)
     {
         var findings = FindingsOf(target);
-        var points = findings.Where(f => f.StopsAlone).DistinctBy(f => f.NodeId).ToList();
-        var levels = points.ToDictionary(f => f.NodeId, f => Words.Describe<FindingLevel>(f.Level));
-        var known = Words.Known(assessment.System.Coverage.Share);
-        var possible = findings
-            .Where(f => f is { Verdict: Verdict.Possible, Stops.IsEmpty: false, Nodes.IsEmpty: true })
-            .Select(f => f.NodeId)
-            .Except(levels.Keys)
-            .Count();
-        var isOpen = assessment.System.Coverage.Share < 1 || possible > 0;
-        var (headline, lead) = (assessment.Basis, points) switch
-        {
-            (AnswerBasis.TooLittle, _) => (
-                "No verdict: too little is known of what deploys this system.",
-                "Coverage says what is missing, and what mends it."
-            ),
-            (AnswerBasis.CodeAlone, _) => (
-                "Judged by its code alone.",
-                "Nothing that was read deploys this system, so that nobody knows how many instances run."
-            ),
-            (_, [var worst, ..]) => (
-                $"{Words.Count(points.Count, "thing", "things")} can stop this system alone{(possible > 0 ? $", and {possible} more may" : "")}.",
-                worst.Message
-            ),
-            _ when isOpen => (
-                "No single point of failure is proven.",
-                "That is no all-clear: a part of what decides it is not known. See Findings and Coverage."
-            ),
-            _ => ("No single loss stops what matters in this system.", "Everything was read and linked."),
-        };
-        var hasVerdict = assessment.Basis == AnswerBasis.Deployment;
+        var levels = findings
+            .Where(Headline.IsSpof)
+            .DistinctBy(f => f.NodeId)
+            .ToDictionary(f => f.NodeId, f => Words.Describe<FindingLevel>(f.Level));
+        var summaries = GetSummaries(target);
+        var urgent = findings.Where(f => f is { IsAccepted: false, Level: >= FindingLevel.Warning }).Take(MostUrgentFindings);
         return new(
             target.Name,
-            headline,
-            lead,
+            Phrases.Capitalize($"{_headline}."),
+            DescribeLead(),
             [
-                new("Single points of failure", hasVerdict || points.Count > 0 ? $"{points.Count}" : "not known", "findings"),
-                new(
-                    "Entry points that they stop",
-                    hasVerdict
-                        ? $"{findings.Where(f => f.StopsAlone).SelectMany(f => f.Stops).Distinct().Count()} of {target.EntryPoints.Length}"
-                        : "not known",
-                    "budget"
-                ),
-                new("Accepted risks", $"{findings.Count(f => f.IsAccepted)}", "accepted"),
-                new("Known", known, "coverage"),
+                new("Errors", $"{_headline.Findings.Count(f => f.Level == FindingLevel.Error)}", "findings"),
+                new("Warnings", $"{_headline.Findings.Count(f => f.Level == FindingLevel.Warning)}", "findings"),
+                new("Accepted risks", $"{assessment.JudgedFindings.Count(f => f.IsAccepted)}", "accepted"),
+                new("Coverage", Words.Known(assessment.System.Coverage.Share), "coverage"),
             ],
+            [.. summaries.Services.Take(MostSummaries).Select(summaries.Summarize).Select(DescribeService)],
+            summaries.Services.Length,
+            [.. urgent.Select(DescribeUrgent)],
             Array.ConvertAll(map.Parts, part => new PagePart(
                 part.Id,
                 part.Name,
@@ -127,17 +112,97 @@ internal sealed class PageContent(Assessment assessment, string version)
                     domain.ParentId,
                     levels.GetValueOrDefault(domain.Id)
                 )),
-            ],
-            [.. target.EntryPoints.Select(entry => new PageEntryPoint(entry.Name, entry.Tier))]
+            ]
         );
+    }
+
+    private ServiceSummaries GetSummaries(DeploymentTarget target) => _summaries.GetOrAdd(target, _ => new(assessment, target));
+
+    private string DescribeLead()
+    {
+        if (FirstFix.Find(assessment) is { } fix)
+        {
+            return $"Fix first: {fix}";
+        }
+
+        return assessment.Basis switch
+        {
+            AnswerBasis.TooLittle => "Too little is known about the deployment. The Coverage tab shows what is missing.",
+            AnswerBasis.CodeAlone => "Without a deployment, the replica counts are unknown.",
+            _ when _headline.IsAllClear => "All inputs were read, and all calls are resolved.",
+            _ => "See the Findings and Coverage tabs for what is unknown.",
+        };
+    }
+
+    private static PageService DescribeService(ServiceSummary summary)
+    {
+        var tone = summary.Health switch
+        {
+            ServiceHealth.AtRisk => "error",
+            ServiceHealth.Redundant => "up",
+            _ => "open",
+        };
+        return new(summary.Service.Id, summary.Service.Name, summary.Size, summary.Format(SummaryWidth), tone);
+    }
+
+    private static PageUrgentFinding DescribeUrgent(Finding finding)
+    {
+        var impact = finding.IsAboutFailure
+            ? ImpactText.Describe(finding, MostNames) ?? $"{ImpactText.GetVerb(finding)} only itself."
+            : Phrases.GetFirstSentence(finding.Message);
+        return new(
+            finding.NodeId,
+            finding.NodeName,
+            Words.Describe<FindingLevel>(finding.Level),
+            impact,
+            Remedy.GetAction(finding.Fix)
+        );
+    }
+
+    private PageRoute[][] DescribeRoutes(DeploymentTarget target, LossModel model)
+    {
+        var summaries = GetSummaries(target);
+        var positions = model.Components.Index().ToDictionary(c => c.Item, c => c.Index, StringComparer.Ordinal);
+        return
+        [
+            .. summaries.Services.Select(
+                (service, position) =>
+                    service.Routes.Select(route => Describe(service, route, position < MostSummaries)).ToArray()
+            ),
+        ];
+
+        PageRoute Describe(Service service, ServiceRoute route, bool hasDependencies)
+        {
+            var dependencies = hasDependencies ? summaries.Resolver.Resolve(service, route) : [];
+            return new(
+                route.Backend is null ? route.Name : $"{route.Name} of {route.Backend}",
+                [.. route.ComponentIds.Select(id => positions[id])],
+                [
+                    .. dependencies.GroupBy(
+                        d => d.Kind,
+                        (kind, same) => $"{Words.Describe(kind)} {Phrases.List(same.Select(d => d.Name), MostNames)}"
+                    ),
+                ]
+            );
+        }
+    }
+
+    private static string DescribeEffect(Advice fix, EffectText effects)
+    {
+        var survivors = EffectText.DescribeSurvivors(fix) is { } text ? $"Then {text}. " : "";
+        var savings = fix.Effect.Gains.IsEmpty ? "" : $"Saves {effects.DescribeSavings(fix.Effect, 2)}. ";
+        return $"{survivors}{savings}Cost: {fix.Effect.Cost:0.##}.";
     }
 
     private PageDetails Details(DeploymentTarget target, ComponentMap map)
     {
         var (findings, effects) = (FindingsOf(target), new EffectText(target));
         var answer = assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id) ?? new() { TargetId = target.Id };
+        var model = new LossModel(assessment.System, target);
         return new(
-            new(assessment.System, target),
+            model,
+            DescribeRoutes(target, model),
+            [.. GetSummaries(target).Services.Select(service => service.Name)],
             target
                 .Components.Where(c => c.PartOf is not null && map.PositionOf(c.Id) is not null)
                 .ToDictionary(c => c.Id, c => map.PositionOf(c.Id)!.Value),
@@ -153,7 +218,7 @@ internal sealed class PageContent(Assessment assessment, string version)
                                 fix.NodeId,
                                 fix.Text,
                                 fix.Caution,
-                                $"{(fix.Keeps.IsEmpty ? "" : $"Then {effects.Keeps(fix)}. ")}{(fix.Effect.Gains.IsEmpty ? "" : $"Wins: {effects.Wins(fix.Effect, 2)}. ")}Cost: {fix.Effect.Cost:0.##}.",
+                                DescribeEffect(fix, effects),
                                 (rank + 1) * target.Components.Length <= RoomForFixes
                                     ? new LossModel(assessment.System, target, fix.Id)
                                     : null

@@ -10,10 +10,12 @@ internal sealed record PageTarget(
     string Headline,
     string Lead,
     PageFigure[] Figures,
+    PageService[] Services,
+    int ServiceCount,
+    PageUrgentFinding[] Urgent,
     PagePart[] Parts,
     int[] Edges,
-    PageDomain[] Domains,
-    PageEntryPoint[] EntryPoints
+    PageDomain[] Domains
 );
 
 /// <summary>A number at the top, and the tab that explains it.</summary>
@@ -33,11 +35,20 @@ internal sealed record PagePart(
 
 internal sealed record PageDomain(string Id, string Name, string Kind, string? Parent, string? Level);
 
-internal sealed record PageEntryPoint(string Name, int Tier);
+/// <summary>A row of the table of services. The tone is a CSS class.</summary>
+internal sealed record PageService(string Id, string Name, string Size, string Summary, string Tone);
+
+/// <summary>An error or warning on the first view, with the services that it takes down and the action of its fix.</summary>
+internal sealed record PageUrgentFinding(string Node, string Name, string Level, string Impact, string Action);
+
+/// <summary>A route with its components, by position in the model, and its dependencies in words.</summary>
+internal sealed record PageRoute(string Name, int[] Components, string[] Dependencies);
 
 /// <summary>The rest of one target, unpacked after the first view. The owners are, by the id of each route of a program, its position among the parts.</summary>
 internal sealed record PageDetails(
     LossModel Model,
+    PageRoute[][] Routes,
+    string[] ServiceNames,
     Dictionary<string, int> Owners,
     PageFinding[] Findings,
     int FindingCount,
@@ -53,6 +64,8 @@ internal sealed record PageFinding(
     string Node,
     string Name,
     string Message,
+    string ImpactLabel,
+    string[] Services,
     string Fix,
     string Basis,
     PageHop[] Chain

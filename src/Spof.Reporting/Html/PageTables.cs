@@ -7,25 +7,25 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
         .AllInTarget(target)
         .DistinctBy(n => n.Id)
         .ToDictionary(n => n.Id, n => n.Name);
-    private readonly Dictionary<string, EntryPoint> _entryPoints = target
-        .EntryPoints.DistinctBy(e => e.Id)
-        .ToDictionary(e => e.Id);
+    private readonly ServiceMap _services = new(target);
 
     public Dictionary<string, PageTable[]> All(List<Finding> findings, string version) =>
         new()
         {
             ["domains"] =
             [
-                Losses("Hosts, zones and regions", "Only those that the files name.", cause => cause <= JointCause.Provider),
-                Losses("Third parties", "Services of others, each counted as one.", cause => cause == JointCause.ThirdParty),
+                Losses("Hosts, zones and regions", "The failure domains that the scanned files name.", cause =>
+                    cause <= JointCause.Provider
+                ),
+                Losses("Third parties", "External services. Each counts as one component.", cause =>
+                    cause == JointCause.ThirdParty
+                ),
                 Losses(
-                    "A bad deployment",
-                    "An image, configuration or secret reaches every instance, so that more instances do not help.",
+                    "Bad deployments",
+                    "An image, configuration or secret reaches every instance, so more instances do not help.",
                     cause => cause == JointCause.BadDeployment
                 ),
-                Losses("Lost data", "Replicas follow a deletion, so that only a backup helps.", cause =>
-                    cause == JointCause.DataLoss
-                ),
+                Losses("Data loss", "Replicas copy a deletion, so only a backup helps.", cause => cause == JointCause.DataLoss),
             ],
             ["load"] = [Load()],
             ["budget"] = [Budget()],
@@ -33,7 +33,7 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
             [
                 Table(
                     "Accepted risks",
-                    "Accepting does not make the system better: these still count in every figure.",
+                    "Accepted risks do not fail the gate, but they still count in the downtime estimates.",
                     RiskList.Head,
                     new RiskList(findings).Rows
                 ),
@@ -41,9 +41,9 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
             ["coverage"] =
             [
                 Table(
-                    "What was read",
-                    "What is not known lowers the coverage. It never counts as safe.",
-                    ["Part", "Found", "What mends it"],
+                    "Coverage",
+                    "Each unknown lowers the coverage. It never counts as safe.",
+                    ["Check", "Result", "Fix"],
                     SystemChecks
                         .CheckSystem(system, NextCommands.Default)
                         .Select(check =>
@@ -60,15 +60,15 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
             [
                 Table(
                     "Method",
-                    $"spof {version} read the files and ran nothing. A part is down when fewer of its instances are left than it needs, or when something is down that it cannot do without. "
-                        + "A single point of failure is a minimal cut set of order one; the headline counts the parts and domains for which that is certain and at least a warning. "
-                        + "Every question is answered twice, with all that is unknown read favourably and unfavourably: \"stops\" holds in both, \"may stop\" in the second alone.",
+                    $"spof {version} read the files and ran nothing. A component is down when it has fewer instances than it requires, or when a hard dependency is down. "
+                        + "A single point of failure is a minimal cut set of order one; the headline counts those that are certain and at least a warning. "
+                        + "Each result is computed twice, with favorable and with unfavorable values for all unknowns: \"down\" holds in both, \"may be down\" only in the second.",
                     ["Assumed"],
                     system.Assumptions.Select(assumption => new[] { assumption.Text })
                 ),
                 Table(
                     "Figures",
-                    "What the estimates of downtime rest on.",
+                    "The inputs of the downtime estimates.",
                     ["What", "Availability", "Grade", "Source"],
                     (answer.Availability?.Figures ?? []).Select(figure =>
                         new[] { figure.What, Words.Percent(figure.Percent), Words.Describe(figure.Grade), figure.Source }
@@ -83,27 +83,24 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
         return new(
             title,
             first.Count > PageContent.MostRows
-                ? $"{note} These are the first {PageContent.MostRows}; the result in JSON has all."
+                ? $"{note} These are the first {PageContent.MostRows}; the JSON result has all of them."
                 : note,
             head,
             [.. first.Take(PageContent.MostRows)]
         );
     }
 
-    private static string Share(decimal? share) => share is null ? "" : $"{share * 100:0} %";
+    private static string Share(decimal? share) => share is null ? "" : $"{share * 100:0}%";
 
     private string NameOf(string id) => _nodes.GetValueOrDefault(id, id);
 
-    private string EntryPoints(ImmutableArray<string> ids) =>
-        ids.IsEmpty ? ""
-        : ids.Length > 1 && ids.Length == _entryPoints.Count ? $"all {ids.Length}"
-        : Words.List(ids.Take(4).Select(id => _entryPoints[id].Name), 3, ids.Length);
+    private string EntryPoints(ImmutableArray<string> ids) => _services.Describe(ids);
 
     private PageTable Losses(string title, string note, Func<JointCause, bool> isMeant) =>
         Table(
             title,
             note,
-            ["Lost", "Stops", "May stop", "Goes on with less"],
+            ["Failure", "Down", "May be down", "Degraded"],
             answer
                 .JointLosses.Where(loss => isMeant(loss.Cause))
                 .OrderByDescending(loss => loss.Stops.Length)
@@ -111,7 +108,7 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
                     new[]
                     {
                         loss.Name,
-                        EntryPoints(loss.Stops) + (loss.OnlyWrites ? " (writing)" : ""),
+                        EntryPoints(loss.Stops) + (loss.OnlyWrites ? " (writes only)" : ""),
                         EntryPoints(loss.MayStop),
                         EntryPoints(loss.Degrades),
                     }
@@ -120,9 +117,9 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
 
     private PageTable Load() =>
         Table(
-            "Load on the survivors",
-            "Known where spof.yml states a capacity, or an autoscaler keeps one.",
-            ["Part", "Load today", "Lost", "Load after", "Verdict"],
+            "Load after a failure",
+            "The load is known if spof.yml sets a capacity, or an autoscaler has a target.",
+            ["Component", "Load today", "Failure", "Load after", "Result"],
             (answer.Capacity?.Groups ?? [])
                 .OrderBy(group => group.Margin ?? decimal.MaxValue)
                 .SelectMany(group =>
@@ -137,34 +134,34 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
                                 loss.Verdict switch
                                 {
                                     LoadVerdict.NoneLeft => "none is left",
-                                    LoadVerdict.Unknown => "not known: " + loss.Reason,
+                                    LoadVerdict.Unknown => "unknown: " + loss.Reason,
                                     var verdict => Words.Describe(verdict),
                                 },
                             }
                         )
-                        .DefaultIfEmpty([NameOf(group.ComponentId), "", "", "", "not known: " + group.UnknownReason])
+                        .DefaultIfEmpty([NameOf(group.ComponentId), "", "", "", "unknown: " + group.UnknownReason])
                 )
         );
 
     private PageTable Budget() =>
         Table(
             "Downtime",
-            "An estimate from the figures under Method. It knows nothing of bad deployments, errors of operators and overload.",
-            ["Entry point", "Down in a year", "Allowed", "Mostly"],
-            from estimate in answer.Availability?.EntryPoints ?? []
-            let entry = _entryPoints[estimate.EntryPointId]
-            group estimate by (entry, estimate.Percent, Wanted: entry.TargetOf(estimate.Mode)) into same
+            "An estimate for the worst route of each service, from the figures on the Method tab. It excludes bad deployments, operator errors and overload.",
+            ["Service", "Downtime a year", "Allowed by the SLO", "Main causes"],
+            from service in answer.Availability is { } availability ? WorstEstimates.Find(target, availability) : []
+            from estimate in service.Modes
+            group estimate by (service.Name, estimate.Percent, Wanted: service.EntryPoint.TargetOf(estimate.Mode)) into same
             let first = same.First()
             select new[]
             {
-                same.Key.entry.Name + (same.Count() > 1 ? "" : $" ({Words.Describe(first.Mode)})"),
+                same.Key.Name + (same.Count() > 1 ? "" : $" ({Words.Describe(first.Mode)})"),
                 first.Percent is { } percent
                     ? Downtime.Text(EntryPointAvailability.MinutesPerYear(percent), first.IsStated)
-                    : "not known: " + first.WhyNotExact,
+                    : "unknown: " + first.WhyNotExact,
                 same.Key.Wanted is { } wanted
                     ? Downtime.Exact(EntryPointAvailability.MinutesPerYear(wanted)) + (first.Percent < wanted ? ", missed" : "")
                     : "",
-                string.Join(", ", first.Shares.Take(3).Select(share => $"{NameOf(share.NodeId)} {share.Criticality * 100:0} %")),
+                string.Join(", ", first.Shares.Take(3).Select(share => $"{NameOf(share.NodeId)} {share.Criticality * 100:0}%")),
             }
         );
 }

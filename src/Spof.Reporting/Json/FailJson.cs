@@ -29,6 +29,7 @@ public static class FailJson
                 ["name"] = names.GetValueOrDefault(id, id),
                 ["instances"] = result.Partly.FirstOrDefault(loss => loss.ComponentId == id)?.Lost,
             }),
+            ["services"] = result.Services.ToJsonArray(ConvertService),
             ["entryPoints"] = target.EntryPoints.ToJsonArray(entryPoint =>
                 ConvertEntryPoint(entryPoint, outcomes[entryPoint.Id])
             ),
@@ -45,6 +46,23 @@ public static class FailJson
             ["unresolvedCalls"] = unresolved.ToJsonArray(JsonReports.ConvertModel),
         };
     }
+
+    private static JsonObject ConvertService(ServiceOutcome outcome) =>
+        new()
+        {
+            ["id"] = outcome.Service.Id,
+            ["name"] = outcome.Service.Name,
+            ["state"] = JsonNamingPolicy.CamelCase.ConvertName(outcome.State.ToString()),
+            ["routes"] = outcome.Routes.ToJsonArray(route => new JsonObject
+            {
+                ["name"] = route.Route.Name,
+                ["backend"] = route.Route.Backend,
+                ["state"] = JsonNamingPolicy.CamelCase.ConvertName(route.State.ToString()),
+                ["onlyMode"] = route.OnlyMode is { } mode ? Words.Describe(mode) : null,
+                ["through"] = route.Through,
+                ["condition"] = route.Condition,
+            }),
+        };
 
     private static JsonObject ConvertEntryPoint(EntryPoint entryPoint, IEnumerable<EntryPointOutcome> outcomes)
     {

@@ -7,7 +7,9 @@ public static class CodeQualityReport
 {
     public static void Write(Stream stream, Assessment assessment, RunContext run)
     {
-        var names = new EntryPointNames(assessment.System);
+        var critical = assessment
+            .System.JudgedTargets.SelectMany(t => t.EntryPoints.Where(e => e.Tier == 0), (t, e) => ((string?)t.Id, e.Id))
+            .ToHashSet();
         using var json = new Utf8JsonWriter(stream, new JsonWriterOptions { Indented = true, NewLine = "\n" });
         json.WriteStartArray();
         foreach (var finding in assessment.OpenFindings.DistinctBy(f => f.Fingerprint))
@@ -21,7 +23,9 @@ public static class CodeQualityReport
                 "severity",
                 finding.Level switch
                 {
-                    FindingLevel.Error => names.StopsTierZero(finding) ? "blocker" : "critical",
+                    FindingLevel.Error => finding.Stops.Any(id => critical.Contains((finding.TargetId, id)))
+                        ? "blocker"
+                        : "critical",
                     FindingLevel.Warning => "major",
                     _ => "minor",
                 }

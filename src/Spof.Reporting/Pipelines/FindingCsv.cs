@@ -5,7 +5,6 @@ public static class FindingCsv
 {
     public static void Write(TextWriter output, Assessment assessment, RunContext run)
     {
-        var names = new EntryPointNames(assessment.System);
         output.WriteRow(
             "level",
             "rule",
@@ -28,7 +27,7 @@ public static class FindingCsv
                 SarifText.LevelOf(finding.Level),
                 finding.RuleId,
                 finding.NodeName,
-                string.Join("; ", names.StoppedBy(finding)),
+                string.Join("; ", finding.Services.Select(service => service.Describe())),
                 finding.Message,
                 finding.Fix,
                 at.Path,

@@ -4,14 +4,13 @@ using static Spof.Reporting.SafeText;
 namespace Spof.Reporting;
 
 /// <summary>
-/// JUnit XML: a test case for each rule and entry point that has a finding, failed where that trips the gate and else skipped. The gate is a case too, so that a scan
+/// JUnit XML: a test case for each rule and service that has a finding, failed where that trips the gate and else skipped. The gate is a case too, so that a scan
 /// without a verdict is not green.
 /// </summary>
 public static class JUnitReport
 {
     public static void Write(TextWriter output, Assessment assessment, RunContext run)
     {
-        var names = new EntryPointNames(assessment.System);
         XElement[] cases =
         [
             Case(
@@ -20,7 +19,7 @@ public static class JUnitReport
                 run.ExitCode == 0 ? null : new XElement("failure", new XAttribute("message", ForXml(run.Gate ?? "")))
             ),
             .. from finding in assessment.JudgedFindings.OrderBy(f => f.IsAccepted || f.IsInBaseline)
-            from subject in names.StoppedBy(finding).DefaultIfEmpty(finding.NodeName)
+            from subject in finding.Services.Select(service => service.Name).DefaultIfEmpty(finding.NodeName)
             group finding by (finding.RuleId, finding.TargetId, subject) into same
             let fails = run.FailOn > FindingLevel.None
                 && same.Any(f => f is { IsAccepted: false, IsInBaseline: false } && f.Level >= run.FailOn)

@@ -23,7 +23,6 @@ public static class LogLines
     /// <summary>Workflow commands of GitHub Actions, for errors and warnings.</summary>
     public static void WriteGitHub(TextWriter output, Assessment assessment, RunContext run)
     {
-        var names = new EntryPointNames(assessment.System);
         foreach (
             var same in Counting(assessment).Where(f => f.Level >= FindingLevel.Warning).GroupBy(f => SarifText.LevelOf(f.Level))
         )
@@ -33,7 +32,7 @@ public static class LogLines
             {
                 var at = run.PlaceOf(finding);
                 output.WriteLine(
-                    $"::{same.Key} file={Property(at.Path)},line={at.Line},col={at.Column},title={Property(names.TitleOf(finding))}::{Data($"{finding.Message} {finding.Fix}")}"
+                    $"::{same.Key} file={Property(at.Path)},line={at.Line},col={at.Column},title={Property(ImpactText.GetTitle(finding))}::{Data(finding.Message)}"
                 );
             }
 

@@ -15,14 +15,12 @@ public sealed class SarifReport
     private readonly Finding[] _results;
     private readonly IGrouping<string, Finding>[] _rules;
     private readonly SarifPlaces _places;
-    private readonly EntryPointNames _names;
 
     private SarifReport(Utf8JsonWriter json, Assessment assessment, SarifOptions options)
     {
         _json = json;
         _assessment = assessment;
         _options = options;
-        _names = new(assessment.System);
         _results = [.. assessment.OpenFindings];
         _rules = [.. _results.Take(options.MaxResults).GroupBy(RuleOf).OrderBy(r => r.Key, StringComparer.Ordinal)];
         _places = new SarifPlaces(json, options);
@@ -108,7 +106,7 @@ public sealed class SarifReport
         _json.WriteStartObject();
         _json.WriteString("id", rule.Key);
         _json.WriteString("name", PascalCase(title + rule.Key[id.Length..]));
-        _json.WriteMessage("shortDescription", Cut(Sentence(rule.Key == id ? title : _names.TitleOf(rule.First()))));
+        _json.WriteMessage("shortDescription", Cut(Sentence(rule.Key == id ? title : ImpactText.GetTitle(rule.First()))));
         _json.WriteMessage("fullDescription", Cut(Sentence(page?.Summary ?? title)));
         _json.WriteString("helpUri", RuleBook.HelpLink(id));
         _json.WriteStartObject("help");
@@ -141,7 +139,7 @@ public sealed class SarifReport
         {
             WriteNotification(
                 "warning",
-                $"{Words.Count(_results.Length - _options.MaxResults, "result", "results")} of the lowest rank left out; the limit is {_options.MaxResults}.",
+                $"{Phrases.Count(_results.Length - _options.MaxResults, "result", "results")} of the lowest rank left out; the limit is {_options.MaxResults}.",
                 null
             );
         }

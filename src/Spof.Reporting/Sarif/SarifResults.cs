@@ -49,6 +49,7 @@ internal sealed class SarifResults(Utf8JsonWriter json, SarifPlaces places)
             json.WriteString("advice", SafeText.MakeSafe(advice, 1000));
         }
 
+        WriteServices(finding);
         foreach (var (key, value) in finding.Properties)
         {
             json.WriteString(key, SafeText.MakeSafe(value, 1000));
@@ -56,6 +57,23 @@ internal sealed class SarifResults(Utf8JsonWriter json, SarifPlaces places)
 
         json.WriteEndObject();
         json.WriteEndObject();
+    }
+
+    private void WriteServices(Finding finding)
+    {
+        const int MostServices = 50;
+        if (finding.Services.IsEmpty)
+        {
+            return;
+        }
+
+        json.WriteStartArray("services");
+        foreach (var service in finding.Services.Take(MostServices))
+        {
+            json.WriteStringValue(SafeText.MakeSafe(ImpactText.DescribeRoutes(service, most: 5), 1000));
+        }
+
+        json.WriteEndArray();
     }
 
     private void WriteRelated(Evidence[] related)
@@ -120,7 +138,7 @@ internal sealed class SarifResults(Utf8JsonWriter json, SarifPlaces places)
     private static string Message(Finding finding, Evidence[] related)
     {
         var chain = related.Select((e, i) => $"[{Words.Describe(e.Layer)}]({i + 1})").ToArray();
-        return chain.Length == 0 ? Escape(finding.Message) : $"{Escape(finding.Message)} Shown by {string.Join(" → ", chain)}.";
+        return chain.Length == 0 ? Escape(finding.Message) : $"{Escape(finding.Message)} Evidence: {string.Join(" → ", chain)}.";
     }
 
     private static string Step(Evidence hop) =>

@@ -7,7 +7,8 @@ namespace Spof.Reporting;
 /// <param name="target">The target.</param>
 /// <param name="unit">Unit of the prices, in words.</param>
 /// <param name="commands">The commands that it names.</param>
-public sealed class AdviceReport(TextWriter output, DeploymentTarget target, string unit, NextCommands commands)
+/// <param name="screen">Where it is shown.</param>
+public sealed class AdviceReport(TextWriter output, DeploymentTarget target, string unit, NextCommands commands, Screen screen)
 {
     private readonly Dictionary<string, string> _names = NamedNode
         .AllInTarget(target)
@@ -22,29 +23,33 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
     {
         if (advice.Count == 0)
         {
-            output.WriteLine(
-                $"Target {SafeText.MakeSafe(target.Id)}: no single point of failure that a change known here removes."
-            );
+            output.WriteLine($"Target {SafeText.MakeSafe(target.Id)}: there is no single point of failure with a known fix.");
             output.WriteLine();
             return;
         }
 
         output.WriteLine(
-            $"Target {SafeText.MakeSafe(target.Id)}: {Words.Count(advice.Count, "change removes", "changes remove")} single points of failure. Cost in {SafeText.MakeSafe(unit)}."
+            $"Target {SafeText.MakeSafe(target.Id)}: {Phrases.Count(advice.Count, "fix", "fixes")}, the most urgent first. Costs are in {SafeText.MakeSafe(unit)}."
         );
         output.WriteLine();
         var place = 0;
         foreach (var one in advice.Take(most))
         {
-            output.WriteLine($"{++place, 2}. {SafeText.MakeSafe(one.Text, 500)}");
-            if (_effects.Keeps(one) is { Length: > 0 } keeps)
+            output.WriteFilled($"{++place, 2}. ", $"{_effects.GetName(one.NodeId)}: {one.Text}", screen.Width);
+            if (!one.Services.IsEmpty)
             {
-                output.WriteWrapped("cures     ", keeps);
+                output.WriteWrapped("protects  ", ImpactText.List(one.Services, most: 6));
             }
 
             WriteEffect(one.Effect);
-            output.WriteWrapped("mind      ", one.Caution);
-            output.WriteWrapped("try       ", commands.Fail(NameOf(one), one.Id));
+            if (one.Caution.Length > 0)
+            {
+                output.WriteWrapped("caveat    ", one.Caution);
+            }
+
+            output.WriteLine(
+                $"{WrappedText.Indent}try       {screen.Faint(SafeText.MakeSafe(commands.Fail(NameOf(one), one.Id), 2000))}"
+            );
             output.WriteLine();
         }
 
@@ -63,11 +68,11 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
         output.WriteLine(
             plan.Chosen.IsEmpty
                 ? $"With a budget of {Number(plan.Budget)}: no change is possible."
-                : $"With a budget of {Number(plan.Budget)}: {Words.Count(plan.Chosen.Length, "change", "changes")}."
+                : $"With a budget of {Number(plan.Budget)}: {Phrases.Count(plan.Chosen.Length, "change", "changes")}."
         );
         foreach (var id in plan.Chosen)
         {
-            output.WriteWrapped("make      ", id);
+            output.WriteWrapped("apply     ", id);
         }
 
         if (!plan.Chosen.IsEmpty)
@@ -80,24 +85,24 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
 
     private void WriteEffect(ChangeEffect effect)
     {
-        output.WriteWrapped("removes   ", _effects.Names(effect.Removes));
+        output.WriteWrapped("resolves  ", Phrases.List(effect.Removes.Select(_effects.GetName)));
         if (!effect.Gains.IsEmpty)
         {
-            output.WriteWrapped("wins      ", _effects.Wins(effect, 3));
+            output.WriteWrapped("saves     ", _effects.DescribeSavings(effect, 3));
         }
 
         output.WriteWrapped("costs     ", Number(effect.Cost));
         if (!effect.LeavesPairs.IsEmpty)
         {
             output.WriteWrapped(
-                "leaves    ",
-                $"{Words.Count(effect.LeavesPairs.Length, "weak pair", "weak pairs")}: {Words.List(effect.LeavesPairs.Select(p => Pair(p)), 3)}"
+                "remaining ",
+                $"{Phrases.Count(effect.LeavesPairs.Length, "double failure", "double failures")}: {Phrases.List(effect.LeavesPairs.Select(p => Pair(p)), 3)}"
             );
         }
     }
 
     private static string Pair(IReadOnlyList<string> pair) =>
-        pair[0] == pair[1] ? $"two of '{pair[0]}'" : $"'{pair[0]}' with '{pair[1]}'";
+        pair[0] == pair[1] ? $"two instances of '{pair[0]}'" : $"'{pair[0]}' with '{pair[1]}'";
 
     private static string Number(double number) => number.ToString("0.##", CultureInfo.InvariantCulture);
 }

@@ -27,19 +27,20 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
     {
         var isDetailed = detail >= TextDetail.Detailed;
         output.WriteLine(
-            $"Availability{(isNamed ? " in " + SafeText.MakeSafe(target.Id) : "")}, estimated: failures of parts, no bad deployments, no overload"
+            $"Availability{(isNamed ? " in " + SafeText.MakeSafe(target.Id) : "")}, estimated for the worst route of each service (component failures only)"
         );
-        foreach (var entryPoint in target.EntryPoints.Take(isDetailed ? int.MaxValue : EntryPointsShown))
+        var rows = WorstEstimates.Find(target, answer);
+        foreach (var row in rows.Take(isDetailed ? int.MaxValue : EntryPointsShown))
         {
-            foreach (var estimate in Rows([.. answer.EntryPoints.Where(a => a.EntryPointId == entryPoint.Id)], isDetailed))
+            foreach (var estimate in Rows(row.Modes, isDetailed))
             {
-                WriteRow(target, entryPoint, estimate);
+                WriteRow(target, row, estimate);
             }
         }
 
-        if (!isDetailed && target.EntryPoints.Length > EntryPointsShown)
+        if (!isDetailed && rows.Length > EntryPointsShown)
         {
-            output.WriteLine($"  and {target.EntryPoints.Length - EntryPointsShown} more");
+            output.WriteLine($"  and {rows.Length - EntryPointsShown} more");
         }
 
         WriteFigures(answer);
@@ -56,14 +57,18 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
         return (differ && isDetailed ? modes : modes.OrderBy(m => m.Percent ?? 0).Take(1)).Select(m => (m, differ));
     }
 
-    private void WriteRow(DeploymentTarget target, EntryPoint entryPoint, (EntryPointAvailability Estimate, bool IsOneOfTwo) row)
+    private void WriteRow(
+        DeploymentTarget target,
+        ServiceEstimate service,
+        (EntryPointAvailability Estimate, bool IsOneOfTwo) row
+    )
     {
         const int SharesNamed = 3;
         var (estimate, isOneOfTwo) = row;
-        var name = SafeText.MakeSafe(entryPoint.Name) + (isOneOfTwo ? $" ({Words.Describe(estimate.Mode)})" : "");
+        var name = SafeText.MakeSafe(service.Name) + (isOneOfTwo ? $" ({Words.Describe(estimate.Mode)})" : "");
         if (estimate.Percent is not { } percent)
         {
-            var bound = estimate.HighestPercent is { } highest ? $"at most {Words.Percent(highest)} %" : "not computed";
+            var bound = estimate.HighestPercent is { } highest ? $"at most {Words.Percent(highest)}%" : "not computed";
             output.WriteLine($"  {name, -NameWidth} {bound}: {SafeText.MakeSafe(estimate.WhyNotExact ?? "", 200)}");
             return;
         }
@@ -71,18 +76,18 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
         if (percent >= 100)
         {
             // Nothing is always up: then what answers was not found.
-            output.WriteLine($"  {name, -NameWidth} no figure: nothing is known that it needs");
+            output.WriteLine($"  {name, -NameWidth} not computed: none of its dependencies is known");
             return;
         }
 
         var isDetailed = detail >= TextDetail.Detailed;
-        var percents = isDetailed || estimate.IsStated ? $"{Words.Percent(percent)} %" : "";
+        var percents = isDetailed || estimate.IsStated ? $"{Words.Percent(percent)}%" : "";
         var range = isDetailed
             ? $"({Words.Percent(estimate.LowestPercent ?? 0)} to {Words.Percent(estimate.HighestPercent ?? 100)})"
             : "";
         var downtime = $"down {Downtime.Text(EntryPointAvailability.MinutesPerYear(percent), estimate.IsStated)} a year";
-        var goal = entryPoint.TargetOf(estimate.Mode) is { } wanted
-            ? $"; target {Words.Percent(wanted)} %{(percent < wanted ? " missed" : "")}"
+        var goal = service.EntryPoint.TargetOf(estimate.Mode) is { } wanted
+            ? $"; SLO {Words.Percent(wanted)}%{(percent < wanted ? " missed" : "")}"
             : "";
         var largest = !isDetailed && !estimate.Shares.IsEmpty ? $", mostly {NameOf(target, estimate.Shares[0])}" : "";
         var numbers =
@@ -127,14 +132,12 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
             var stated = answer.Figures.Count(f => f.Grade == FigureGrade.Stated);
             var assumed = answer.Figures.Count(f => f.Grade == FigureGrade.Assumed);
             output.WriteLine(
-                $"  Figures: {stated} of yours, {answer.Figures.Length - stated - assumed} published, {assumed} assumed: {SafeText.MakeSafe(commands.Scan("-v", "detailed"))}"
+                $"  Figures: {stated} from spof.yml, {answer.Figures.Length - stated - assumed} published, {assumed} assumed: {SafeText.MakeSafe(commands.Scan("-v", "detailed"))}"
             );
             return;
         }
 
-        output.WriteLine(
-            "  Published figures are thresholds for refunds and no measurements; state yours under 'nodes' in spof.yml."
-        );
+        output.WriteLine("  Published figures are SLAs, not measurements. Set measured figures under 'nodes' in spof.yml.");
         foreach (var figure in answer.Figures)
         {
             var range =
@@ -143,8 +146,8 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
                     : "";
             output.WriteWrapped(
                 $"{Words.Describe(figure.Grade), -10}",
-                $"{figure.What}: {Words.Percent(figure.Percent)} %{range}; {figure.Source}"
-                    + (figure.NodeIds.IsEmpty ? "" : $"; for {Words.List(figure.NodeIds, 4)}")
+                $"{figure.What}: {Words.Percent(figure.Percent)}%{range}; {figure.Source}"
+                    + (figure.NodeIds.IsEmpty ? "" : $"; for {Phrases.List(figure.NodeIds, 4)}")
             );
         }
     }

@@ -19,7 +19,7 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
         if (known.Length > 0)
         {
             output.WriteLine(
-                $"How full the rest is after one loss{(capacity.LoadFactor == 1 ? "" : $", at {Percent(capacity.LoadFactor)} of the load")}"
+                $"Load on the remaining instances after one failure{(capacity.LoadFactor == 1 ? "" : $", at {Percent(capacity.LoadFactor)} of the load")}"
             );
             output.WriteLine($"  {"", -NameWidth} {"n", 5} {"before", 7} {"instance", 9} {"host", 6} {"zone", 6} {"spare", 7}");
             foreach (var group in known)
@@ -32,7 +32,7 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
         {
             foreach (var same in capacity.Groups.Where(g => g.UnknownReason is not null).GroupBy(g => g.UnknownReason))
             {
-                output.WriteWrapped("load not known  ", $"{string.Join(", ", same.Select(Name))}: {same.Key}");
+                output.WriteWrapped("load unknown  ", $"{string.Join(", ", same.Select(Name))}: {same.Key}");
             }
         }
 
@@ -45,9 +45,9 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
     private void Write(GroupLoad group, bool withReasons)
     {
         var name = Name(group);
-        var shown = name.Length <= NameWidth ? name : name[..(NameWidth - 1)] + "…";
+
         output.WriteLine(
-            $"  {shown, -NameWidth} {group.Instances, 5} {Percent(group.Utilisation!.Value), 7} {After(FailureClass.Instance), 9} "
+            $"  {name, -NameWidth} {group.Instances, 5} {Percent(group.Utilisation!.Value), 7} {After(FailureClass.Instance), 9} "
                 + $"{After(FailureClass.Host), 6} {After(FailureClass.Zone), 6} {(group.Margin is { } margin ? Signed(margin) : ""), 7}  {Word(group.Verdict!.Value)}"
         );
         foreach (var loss in withReasons ? group.Losses.Where(l => l.Reason is not null) : [])
@@ -64,16 +64,16 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
     private string Name(GroupLoad group) => SafeText.MakeSafe(_names.GetValueOrDefault(group.ComponentId, group.ComponentId));
 
     // Rounded to the unfavourable side, so that 100.2 % does not read as 100 %.
-    internal static string Percent(decimal share) => $"{Math.Ceiling(share * 100):0} %";
+    internal static string Percent(decimal share) => $"{Math.Ceiling(share * 100):0}%";
 
-    private static string Signed(decimal share) => $"{Math.Floor(share * 100):+0;-0;0} %";
+    private static string Signed(decimal share) => $"{Math.Floor(share * 100):+0;-0;0}%";
 
     private static string Word(LoadVerdict verdict) =>
         verdict switch
         {
-            LoadVerdict.Carried => "carries",
+            LoadVerdict.Carried => "sufficient",
             LoadVerdict.Overloaded => "overloaded",
             LoadVerdict.NoneLeft => "none left",
-            _ => "not known",
+            _ => "unknown",
         };
 }

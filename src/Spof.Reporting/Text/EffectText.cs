@@ -1,56 +1,47 @@
 namespace Spof.Reporting;
 
-/// <summary>What a change does, in words.</summary>
+/// <summary>Describes the effect of a change.</summary>
 internal sealed class EffectText(DeploymentTarget target)
 {
     private readonly Dictionary<string, string> _names = NamedNode
         .AllInTarget(target)
         .DistinctBy(n => n.Id)
         .ToDictionary(n => n.Id, n => n.Name, StringComparer.Ordinal);
-    private readonly KeyValuePair<string, string>[] _entryPoints =
-    [
-        .. target.EntryPoints.OrderBy(e => e.Tier).Select(e => KeyValuePair.Create(e.Id, e.Name)),
-    ];
+    private readonly Dictionary<string, EntryPoint> _entryPoints = target
+        .EntryPoints.DistinctBy(e => e.Id)
+        .ToDictionary(e => e.Id, StringComparer.Ordinal);
+    private readonly ServiceMap _services = new(target);
 
-    /// <summary>Names of components and domains.</summary>
-    public string Names(IEnumerable<string> ids) => Words.List(ids.Select(id => _names.GetValueOrDefault(id, id)));
-
-    /// <summary>Such as "checkout, home, catalogue go on when an instance of 'edge' is lost"; empty where that cures no entry point.</summary>
-    public string Keeps(Advice advice)
+    /// <summary>Returns a text such as "7 services survive its failure"; null when the change only affects startup.</summary>
+    public static string? DescribeSurvivors(Advice advice)
     {
-        var lost = $"'{_names.GetValueOrDefault(advice.NodeId, advice.NodeId)}'";
-        lost = advice.Kind is FixKind.Replica or FixKind.Standby or FixKind.Quorum ? $"an instance of {lost}" : lost;
-        return advice.Keeps.IsEmpty
-            ? ""
-            : $"{EntryPoints(advice.Keeps)} {(advice.Keeps.Length == 1 ? "goes" : "go")} on when {lost} is lost";
+        return advice.Services switch
+        {
+            [] => null,
+            [{ Backends: [_, ..] backends } gateway] when gateway.ServiceId == advice.NodeId =>
+                $"the routes to {Phrases.List(backends, 3)} survive its failure",
+            [var only] when only.ServiceId == advice.NodeId => "it stays up when one instance fails",
+            [var only] => $"{only.Name} survives its failure",
+            var services => $"{services.Length} services survive its failure",
+        };
     }
 
-    /// <summary>
-    /// Such as "about 40 minutes a year for checkout, home", or "39 hours a year for checkout (99.5 → 99.95 %)" from figures of the user; those that win
-    /// most first; empty when none wins anything.
-    /// </summary>
-    public string Wins(ChangeEffect effect, int most) =>
-        Words.List(
-            effect
-                .Gains.GroupBy(g => g.EntryPointId)
-                .Select(g => g.MaxBy(gain => gain.MinutesPerYear)!)
-                .OrderByDescending(g => g.MinutesPerYear)
-                .GroupBy(g =>
-                    (
-                        Time: Downtime.Text(g.MinutesPerYear, g.IsStated),
-                        Percent: g.IsStated ? $" ({Words.Percent(g.FromPercent)} → {Words.Percent(g.ToPercent)} %)" : ""
-                    )
-                )
-                .Select(g => $"{g.Key.Time} a year for {EntryPoints(g.Select(gain => gain.EntryPointId))}{g.Key.Percent}"),
-            most
-        );
+    /// <summary>Returns the name of a component or domain.</summary>
+    public string GetName(string id) => _names.GetValueOrDefault(id, id);
 
-    /// <summary>Their names, the most critical first; of many or long ones the number.</summary>
-    private string EntryPoints(IEnumerable<string> ids)
+    /// <summary>
+    /// Returns the saved downtime by service, the largest first, such as "about 40 minutes a year for checkout, home". Measured
+    /// figures also give the availability: "39 hours a year for checkout (99.5 → 99.95%)". Empty when nothing is saved.
+    /// </summary>
+    public string DescribeSavings(ChangeEffect effect, int most)
     {
-        const int MostCharacters = 80;
-        var wanted = ids.ToHashSet(StringComparer.Ordinal);
-        string[] names = [.. _entryPoints.Where(e => wanted.Contains(e.Key)).Select(e => e.Value)];
-        return names.Length > 1 && names.Sum(n => n.Length) > MostCharacters ? $"{names.Length} entry points" : Words.List(names);
+        var savings =
+            from gains in effect.Gains.GroupBy(gain => _services.GetLabel(_entryPoints[gain.EntryPointId]))
+            let best = gains.MaxBy(gain => gain.MinutesPerYear)!
+            orderby best.MinutesPerYear descending
+            let percent = best.IsStated ? $" ({Words.Percent(best.FromPercent)} → {Words.Percent(best.ToPercent)}%)" : ""
+            group gains.Key by (Time: Downtime.Text(best.MinutesPerYear, best.IsStated), Percent: percent) into same
+            select $"{same.Key.Time} a year for {Phrases.List(same, 4)}{same.Key.Percent}";
+        return string.Join("; ", savings.Take(most));
     }
 }

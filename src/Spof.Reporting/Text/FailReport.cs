@@ -2,226 +2,230 @@ using Spof.Analysis;
 
 namespace Spof.Reporting;
 
-/// <summary>The answer to "if this disappears, what stops?" for one target.</summary>
-public sealed class FailReport(TextWriter output, DeploymentTarget target, WhatIfResult result, Ownership? ownership = null)
+/// <summary>The answer of <c>spof fail</c> for one target: one line for each service and state.</summary>
+/// <param name="output">Takes the text.</param>
+/// <param name="target">The target.</param>
+/// <param name="result">The simulated failure.</param>
+/// <param name="screen">Where it is shown.</param>
+/// <param name="ownership">In a merged system, the owners of the components; otherwise null.</param>
+public sealed class FailReport(
+    TextWriter output,
+    DeploymentTarget target,
+    WhatIfResult result,
+    Screen screen,
+    Ownership? ownership = null
+)
 {
+    private const int MostRoutes = 3;
+    private const int WidestName = 32;
+
+    private readonly ServiceMap _services = new(target);
     private readonly ILookup<string, Component> _components = target.Components.ToLookup(c => c.Id, StringComparer.Ordinal);
 
-    private readonly Dictionary<string, string> _names = target
-        .Components.Select(c => (c.Id, c.Name))
-        .Concat(target.Domains.Select(d => (d.Id, d.Name)))
-        .DistinctBy(n => n.Id)
-        .ToDictionary(n => n.Id, n => n.Name, StringComparer.Ordinal);
+    /// <summary>True to name the target, because the answer covers several or a development target.</summary>
+    public bool ShowsTarget { get; init; }
 
     public void Write()
     {
-        var entries = EntryPoints();
-        output.WriteLine($"Target {SafeText.MakeSafe(target.Id)}{Words.Describe(target.Role)}");
-        output.WriteLine($"Gone: {string.Join(", ", result.Lost.Select(id => Gone(id) + Whose(id)))}");
-        output.WriteLine(Summary(entries));
-        output.WriteLine();
-        foreach (var entry in entries)
+        if (ShowsTarget)
         {
-            output.WriteLine(
-                $"  {Mark(entry.Now)} {Word(entry.Now), -17} {entry.Name}{entry.Detail}{Words.Whose(ownership?.At(entry.At))}"
-            );
+            output.WriteLine($"Target {SafeText.MakeSafe(target.Id)}{Words.Describe(target.Role)}");
         }
 
-        WriteNotKnown();
-        WriteLeft();
+        output.WriteFilled("", Summarize(), screen.Width);
+        output.WriteLine();
+        WriteServices();
+        WriteNamedEntryPoints();
+        WriteOtherComponents();
+        WriteUnresolvedCalls();
+        WriteRemainingInstances();
         WriteOverloads();
-        // Routes are listed above, as entry points.
-        var routes = target
-            .Components.Where(c => c.PartOf is not null)
-            .Select(c => c.Id)
-            .Concat(target.EntryPoints.Where(e => !e.Routes.IsEmpty).Select(e => e.ComponentId))
-            .ToHashSet();
-        var fallen = result.Steps.Where(s => s.Round > 0 && !routes.Contains(s.ComponentId)).ToArray();
-        if (fallen.Length > 0)
+        output.WriteLine();
+    }
+
+    /// <summary>Returns a sentence such as "Without redis, 2 of 10 services are affected."</summary>
+    private string Summarize()
+    {
+        var certain = result.Services.Count(s =>
+            s.Routes.Any(r => r.State is RouteState.Down or RouteState.CannotRestart or RouteState.Degraded)
+        );
+        var possible = result.Services.Count(s => s.State != RouteState.Up) - certain;
+        var failed = string.Join(", ", result.Lost.Select(id => DescribeFailed(id) + GetOwner(id)));
+        var all = Phrases.Count(result.Services.Length, "service", "services");
+        return (certain, possible) switch
         {
-            output.WriteLine();
-            output.WriteLine("What falls with it");
-            foreach (var step in fallen)
+            (0, 0) => $"Without {failed}, no service is affected.",
+            (0, _) => $"Without {failed}, {possible} of {all} may be affected.",
+            (_, 0) => $"Without {failed}, {certain} of {all} {GetBe(certain)} affected.",
+            _ => $"Without {failed}, {certain} of {all} {GetBe(certain)} affected, and {possible} more may be.",
+        };
+
+        static string GetBe(int count) => count == 1 ? "is" : "are";
+    }
+
+    private void WriteServices()
+    {
+        var rows = (
+            from service in result.Services
+            where service.State != RouteState.Up
+            from routes in service.Routes.GroupBy(route => (route.State, route.OnlyMode == Mode.Write))
+            orderby routes.Key.State descending
+            select (routes.Key.State, service.Service, Routes: routes.ToArray())
+        ).ToArray();
+        var stateWidth = rows.Select(row => Words.Describe(row.State).Length).Append("down".Length).Max();
+        var nameWidth = rows.Select(row => row.Service.Name.Length).Where(length => length <= WidestName).DefaultIfEmpty().Max();
+        foreach (var (state, service, routes) in rows)
+        {
+            var name = SafeText.MakeSafe(service.Name).PadRight(nameWidth);
+            var room = screen.Width - stateWidth - name.Length - 6;
+            var cause = DescribeCause(routes) + GetOwner(service.Id);
+            var text = Phrases.Fit(room, MostRoutes, most => DescribeRoutes(service, routes, most) + cause);
+            var head = $"  {FormatState(state, stateWidth)}  {name}  ";
+            var indent = new string(' ', screen.Width - room);
+            foreach (var (position, line) in WrappedText.Wrap("", text.Trim(), room).Index())
             {
-                var cause = step.BecauseOf is { } id ? $"needs {Name(id)}" : "";
-                output.WriteLine(
-                    $"  {step.Round}  {Name(step.ComponentId), -28} {Word(step.State), -17} {cause}{Whose(step.ComponentId)}"
-                );
+                output.WriteLine(((position == 0 ? head : indent) + line).TrimEnd());
             }
         }
 
-        output.WriteLine();
-    }
-
-    /// <summary>How an entry point stands, and whether it could start again.</summary>
-    private sealed record Entry(string Name, EntryPointState Now, EntryPointState AtStart, string Detail, SourcePosition? At)
-    {
-        /// <summary>True where it goes on, and would not come back after a restart.</summary>
-        public bool IsOnlyHitAtStart => Now < EntryPointState.NotKnown && AtStart >= EntryPointState.PossiblyStopped;
-    }
-
-    private Entry[] EntryPoints()
-    {
-        var outcomes = result.Outcomes.ToLookup(o => o.EntryPointId, StringComparer.Ordinal);
-        return [.. target.EntryPoints.Select(e => Of(e, [.. outcomes[e.Id]]))];
-
-        static Entry Of(EntryPoint entryPoint, EntryPointOutcome[] outcomes)
+        string[] up = [.. result.Services.Where(s => s.State == RouteState.Up).Select(s => SafeText.MakeSafe(s.Service.Name))];
+        if (up.Length > 0)
         {
-            var now = outcomes.Where(o => o.Mode != Mode.Start).Max(o => o.State);
-            var entry = new Entry(
-                SafeText.MakeSafe(entryPoint.Name),
-                now,
-                outcomes.Where(o => o.Mode == Mode.Start).Select(o => o.State).DefaultIfEmpty().Max(),
-                "",
-                entryPoint.Evidence.FirstOrDefault()?.At
+            var names = Phrases.Fit(screen.Width - stateWidth - 4, Math.Min(up.Length, screen.Width / 4), most =>
+                Phrases.List(up, most)
             );
-            string[] modes =
-            [
-                .. outcomes
-                    .Where(o => o.State == now && now is not (EntryPointState.Up or EntryPointState.NotKnown))
-                    .Select(o => Words.Describe(o.Mode)),
-            ];
-            return entry with
-            {
-                Detail =
-                    entry.IsOnlyHitAtStart
-                        ? $"  (but {(entry.AtStart == EntryPointState.Stopped ? "could" : "might")} not start again)"
-                    : modes.Length > 0 ? $"  ({string.Join(", ", modes)})"
-                    : "",
-            };
+            output.WriteLine($"  {FormatState(RouteState.Up, stateWidth)}  {names}");
         }
     }
 
-    /// <summary>Such as "1 of 4 entry points stops (1 not known, 2 go on), but 'home' could not start again without it."</summary>
-    private static string Summary(Entry[] entries)
+    private static string DescribeRoutes(Service service, RouteOutcome[] outcomes, int most)
     {
-        var stopped = entries.Count(e => e.Now == EntryPointState.Stopped);
-        var possibly = entries.Count(e => e.Now == EntryPointState.PossiblyStopped);
-        var open = entries.Count(e => e.Now == EntryPointState.NotKnown);
-        var on = entries.Length - stopped - possibly - open;
-        var verdict =
-            stopped > 0
-                ? $"{stopped} of {Words.Count(entries.Length, "entry point", "entry points")} {(stopped == 1 ? "stops" : "stop")}"
-            : possibly + open > 0 ? "No entry point certainly stops"
-            : "No entry point stops";
-        string[] others =
-        [
-            .. possibly > 0 ? new[] { $"{possibly} possibly" } : [],
-            .. open > 0 ? new[] { $"{open} not known" } : [],
-            .. on > 0
-                ? new[]
-                {
-                    $"{on}{(stopped + possibly + open == 0 ? $" of {entries.Length}" : "")} {(on == 1 ? "goes" : "go")} on",
-                }
-                : [],
-        ];
-        return verdict + (others.Length == 0 ? "" : $" ({string.Join(", ", others)})") + AtStart(entries) + ".";
+        ServiceRoute[] routes = [.. outcomes.Select(outcome => outcome.Route)];
+        string?[] backends = [.. routes.Select(route => route.Backend).Distinct()];
+        if (!backends.Contains(null))
+        {
+            var isComplete = service.Routes.Count(route => backends.Contains(route.Backend)) == routes.Length;
+            return isComplete || backends.Length > 1
+                ? $"{(isComplete ? "" : "some ")}routes to {Phrases.List(backends!, most)}"
+                : $"{Phrases.List(routes.Select(route => route.Name), most)} of {backends[0]}";
+        }
+
+        if (routes.Length < service.Routes.Length || routes is [{ Kind: not null }])
+        {
+            return Phrases.List(routes.Select(route => route.Name), most);
+        }
+
+        var jobs = routes.Count(route => route.Kind?.IsBackground() == true);
+        var requests = routes.Count(route => route.Kind?.IsBackground() == false);
+        return (requests, jobs) switch
+        {
+            (0, 0) => "",
+            (0, _) => $"all {jobs} jobs",
+            (_, 0) => $"all {requests} routes",
+            _ => "all routes and jobs",
+        };
     }
 
-    /// <summary>What goes on and would not come back, for certain where there is such a thing.</summary>
-    private static string AtStart(Entry[] entries)
+    private static string DescribeCause(RouteOutcome[] routes)
     {
-        var hit = entries.Where(e => e.IsOnlyHitAtStart).ToLookup(e => e.AtStart == EntryPointState.Stopped, e => $"'{e.Name}'");
-        var isCertain = hit[true].Any();
-        return !isCertain && !hit[false].Any()
-            ? ""
-            : $", but {Words.List(hit[isCertain], 3)} {(isCertain ? "could" : "might")} not start again without it";
+        var mode = routes[0].OnlyMode == Mode.Write ? " (writes only)" : "";
+        if (routes.Select(route => route.Condition).OfType<string>().FirstOrDefault() is { } condition)
+        {
+            return $"{mode}  {condition}";
+        }
+
+        string[] through = [.. routes.Select(route => route.Through).OfType<string>().Distinct()];
+        return through.Length == 0 ? mode : $"{mode}  through {Phrases.List(through, 2)}";
     }
 
-    /// <summary>The calls that may lead to what is gone, each once.</summary>
-    private void WriteNotKnown()
+    private string FormatState(RouteState state, int width)
     {
-        string[] unseen = [.. result.Lost.Where(target.Unreached.Contains).Select(id => $"'{Name(id)}'")];
-        if (unseen.Length > 0)
+        var word = Words.Describe(state).PadRight(width);
+        return state switch
+        {
+            RouteState.Down => screen.Red(word),
+            RouteState.Up => screen.Green(word),
+            _ => screen.Yellow(word),
+        };
+    }
+
+    private void WriteNamedEntryPoints()
+    {
+        var down = result.Stops.ToHashSet(StringComparer.Ordinal);
+        var names = target
+            .EntryPoints.Where(e => e.IsNamedByUser)
+            .GroupBy(e => e.Name)
+            .Where(parts => parts.Any(e => down.Contains(e.Id)))
+            .Select(parts => parts.All(e => down.Contains(e.Id)) ? parts.Key : $"{parts.Key} (some routes)")
+            .ToArray();
+        if (names.Length > 0)
         {
             output.WriteLine();
-            output.WriteWrapped(
-                "",
-                $"Nothing that was read leads to {Words.List(unseen)}, so nobody can say who needs {(unseen.Length == 1 ? "it" : "them")}."
-            );
-        }
-
-        if (result.NotKnown.IsEmpty)
-        {
-            return;
-        }
-
-        output.WriteLine();
-        output.WriteLine("Calls that may lead to it");
-        foreach (var call in result.NotKnown.SelectMany(o => o.Calls).Distinct())
-        {
-            output.WriteWrapped($"{Name(call.FromId)}  ", $"{call.Text}: {call.Reason}{(call.At is { } at ? $" ({at})" : "")}");
+            output.WriteFilled("Entry points of spof.yml that fail: ", Phrases.List(names), screen.Width);
         }
     }
 
-    /// <summary>How full the other instances of a component are.</summary>
-    private void WriteLeft()
+    /// <summary>Lists the stores and proxies that fail as a consequence. Services are listed above.</summary>
+    private void WriteOtherComponents() =>
+        WriteSection(
+            "Also in the blast radius",
+            from step in result.Steps
+            where step is { Round: > 0, State: >= EntryPointState.PossiblyStopped }
+            where
+                _services.Find(step.ComponentId) is null && _components[step.ComponentId].Any(c => c.Kind != ComponentKind.Route)
+            let verb = step.State == EntryPointState.Stopped ? "requires" : "may need"
+            select $"{GetName(step.ComponentId)} {verb} {GetName(step.BecauseOf!)}{GetOwner(step.ComponentId)}"
+        );
+
+    private void WriteUnresolvedCalls() =>
+        WriteSection(
+            "Unresolved addresses that may lead to it",
+            result
+                .NotKnown.SelectMany(open => open.Calls)
+                .Distinct()
+                .Select(call => $"{call.Text} in {GetName(call.FromId)}: {call.Reason}{(call.At is { } at ? $" ({at})" : "")}")
+        );
+
+    private void WriteRemainingInstances() => WriteSection("Remaining instances", result.Partly.Select(DescribeRemaining));
+
+    private string DescribeRemaining(PartialLoss loss)
     {
-        if (result.Partly.IsEmpty)
-        {
-            return;
-        }
-
-        output.WriteLine();
-        output.WriteLine("What carries the load of the lost instances");
-        foreach (var part in result.Partly)
-        {
-            var left = part.Instances.Min is { } instances
-                ? Words.Count(instances - part.Lost, "instance", "instances")
-                : "the others";
-            var full = part.Load?.Utilisation is { } utilisation ? $", {CapacityTable.Percent(utilisation)} full" : "";
-            output.WriteWrapped(
-                $"{Name(part.ComponentId)}  ",
-                $"{left}{full}{(part.UnknownReason is { } reason ? $"; whether that is enough is not known: {reason}" : "")}"
-            );
-        }
+        var left = loss.Instances.Min is { } instances
+            ? Phrases.Count(instances - loss.Lost, "instance", "instances")
+            : "an unknown number";
+        var load = loss.Load?.Utilisation is { } utilization ? $" at {CapacityTable.Percent(utilization)} load" : "";
+        var unknown = loss.UnknownReason is { } reason ? $"; their capacity is unknown: {reason}" : "";
+        return $"{GetName(loss.ComponentId)}: {left}{load}{unknown}";
     }
 
-    private void WriteOverloads()
+    private void WriteOverloads() =>
+        WriteSection(
+            "Overloaded, in this order",
+            from step in result.Overloads
+            let overload = step.Overload
+            let moved = overload.From.IsEmpty ? "" : $", including the load of {string.Join(", ", overload.From.Select(GetName))}"
+            let condition = step.Verdict == Verdict.Certain ? "" : " (if it runs at the target of its autoscaler)"
+            select $"{GetName(overload.ComponentId)}: {CapacityTable.Percent(overload.Utilisation)} on {Phrases.Count(overload.Instances, "instance", "instances")}{moved}{condition}"
+        );
+
+    private void WriteSection(string heading, IEnumerable<string> lines)
     {
-        if (result.Overloads.IsEmpty)
+        string[] all = [.. lines];
+        if (all.Length > 0)
         {
-            return;
-        }
-
-        output.WriteLine();
-        output.WriteLine("What cannot carry the load that is left to it");
-        foreach (var (overload, verdict) in result.Overloads)
-        {
-            var from = overload.From.IsEmpty ? "" : $", with that of {string.Join(", ", overload.From.Select(Name))}";
-            output.WriteLine(
-                $"  {overload.Round}  {Name(overload.ComponentId), -28} {CapacityTable.Percent(overload.Utilisation)} on {Words.Count(overload.Instances, "instance", "instances")}{from}"
-                    + (verdict == Verdict.Certain ? "" : "  (when the autoscaler has it at its target)")
-            );
+            output.WriteLine();
+            output.WriteLine(heading);
+            Array.ForEach(all, line => output.WriteFilled("  ", line, screen.Width));
         }
     }
 
-    private string Gone(string id) =>
+    private string DescribeFailed(string id) =>
         result.Partly.FirstOrDefault(p => p.ComponentId == id) is { } part
-            ? $"{part.Lost} of {(part.Instances.IsUnknown ? "the" : part.Instances)} instances of {Name(id)}"
-            : Name(id);
+            ? $"{part.Lost} of {(part.Instances.IsUnknown ? "the" : part.Instances)} instances of {GetName(id)}"
+            : GetName(id);
 
-    private string Whose(string id) =>
+    private string GetOwner(string id) =>
         _components[id].FirstOrDefault() is { } component ? Words.Whose(ownership?.OfComponent(component)) : "";
 
-    private string Name(string id) => SafeText.MakeSafe(_names.GetValueOrDefault(id, id));
-
-    private static char Mark(EntryPointState state) =>
-        state switch
-        {
-            EntryPointState.Up => '●',
-            EntryPointState.Stopped => '✖',
-            EntryPointState.NotKnown => '?',
-            _ => '◐',
-        };
-
-    private static string Word(EntryPointState state) =>
-        state switch
-        {
-            EntryPointState.Up => "goes on",
-            EntryPointState.Degraded => "degraded",
-            EntryPointState.NotKnown => "not known",
-            EntryPointState.PossiblyStopped => "possibly stopped",
-            _ => "stopped",
-        };
+    private string GetName(string id) => target.Domains.FirstOrDefault(d => d.Id == id)?.Name ?? _services.GetName(id);
 }

@@ -1,95 +1,109 @@
 namespace Spof.Reporting;
 
-/// <summary>One finding in full: what is wrong, why it can stop the system, how to fix it, how to accept it, and the rule behind it.</summary>
-public sealed class FindingReport(TextWriter output, Assessment assessment, Finding finding)
+/// <summary>One finding in full: the problem, the services that it affects, the evidence, the fix, and how to accept it.</summary>
+/// <param name="output">Takes the text.</param>
+/// <param name="assessment">The result.</param>
+/// <param name="finding">One of its findings.</param>
+/// <param name="screen">Where it is shown.</param>
+public sealed class FindingReport(TextWriter output, Assessment assessment, Finding finding, Screen screen)
 {
+    private const int MostRoutes = 20;
+
     public void Write()
     {
         var page = RuleBook.Find(finding.RuleId);
         var target = assessment.System.Targets.FirstOrDefault(t => t.Id == finding.TargetId);
         output.WriteLine(
-            $"{Words.Describe(finding.Level)} {finding.RuleId} {finding.Fingerprint}: {page?.Title ?? finding.RuleId}"
+            screen.Bold(
+                $"{Words.Describe(finding.Level)} {finding.RuleId} {finding.Fingerprint}: {page?.Title ?? finding.RuleId}"
+            )
         );
         output.WriteLine();
-        output.WriteLine(SafeText.MakeSafe(finding.Message, 2000));
+        output.WriteFilled("", finding.Message, screen.Width);
         output.WriteLine();
         if (target is not null)
         {
             output.WriteLine($"Target      {SafeText.MakeSafe(target.Id)}{Words.Describe(target.Role)}");
         }
 
-        output.WriteLine($"Node        {SafeText.MakeSafe(finding.NodeId)}");
+        output.WriteLine($"Component   {SafeText.MakeSafe(finding.NodeId)}");
         if (finding.LevelReason is { } reason)
         {
-            output.WriteLine($"Level       {Words.Describe(finding.Level)}: {SafeText.MakeSafe(reason, 500)}");
+            output.WriteFilled("Severity    ", $"{SarifText.LevelOf(finding.Level)}: {reason}", screen.Width);
         }
 
-        output.WriteLine($"Confidence  {finding.Confidence}, {Words.Describe(finding.Verdict)}");
-        if (finding.Modes.Length > 0)
-        {
-            output.WriteLine($"Modes       {string.Join(", ", finding.Modes.Select(Words.Describe))}");
-        }
-
-        WriteList("Stops", finding.Stops.Select(id => Name(target, id)));
-        var unnamed = finding.SurvivesCount - finding.Survives.Length;
-        WriteList(
-            "Not stopped",
-            [.. finding.Survives.Select(id => Name(target, id)), .. unnamed > 0 ? new[] { $"and {unnamed} more" } : []]
+        output.WriteLine(
+            $"Confidence  {SarifText.PrecisionOf(finding.Confidence).Replace('-', ' ')}, {Words.Describe(finding.Verdict)}"
         );
-        WriteList("Not known whether they go on", finding.NotKnown.Select(id => Name(target, id)));
-        WriteList("How the failure travels", finding.Witness.IsEmpty ? [] : [string.Join(" → ", finding.Witness)]);
+        WriteSection(
+            ImpactText.GetVerb(finding),
+            finding.Services.Select(service => ImpactText.DescribeRoutes(service, MostRoutes))
+        );
+        if (target is not null)
+        {
+            WriteOtherServices(new ServiceMap(target));
+        }
+
         var ownership = new Ownership(assessment.System);
-        WriteList(
+        WriteSection(
             "Evidence",
             finding.Chain.Select(e =>
                 $"{Words.Describe(e.Layer), -8} {e.At}  {e.Text}{(e.How == Certainty.Declared ? "" : $"  ({Words.Describe(e.How)})")}{Words.Whose(ownership.At(e.At))}"
-            )
+            ),
+            wraps: false
         );
-        WriteList("Unknown", finding.Unknowns.Select(Words.Describe));
-        WriteList("Fix", [finding.Fix]);
-        WriteList("What it wins", new FixEffects(assessment).EffectOfFix(finding) is { } effect ? [effect] : []);
+        WriteSection("Unknown", finding.Unknowns.Select(Words.Describe));
+        WriteSection("Fix", [finding.Fix]);
+        WriteSection("The fix saves", new FixEffects(assessment).EffectOfFix(finding) is { } effect ? [effect] : []);
         if (page is not null && page.Sections.TryGetValue("When to accept", out var accept))
         {
-            WriteList("When to accept", accept.Split('\n'));
+            WriteSection("When to accept", accept.Split("\n\n").Select(paragraph => paragraph.Replace('\n', ' ')));
         }
 
-        WriteList("Accepted", finding.AcceptedElsewhere is { } elsewhere ? [Words.Describe(elsewhere)] : []);
-        WriteList("How to accept", HowToAccept());
+        WriteSection("Accepted", finding.AcceptedElsewhere is { } elsewhere ? [Words.Describe(elsewhere)] : []);
+        WriteSection("How to accept", DescribeAcceptance(), wraps: false);
         output.WriteLine();
         output.WriteLine($"More: spof explain {finding.RuleId}");
     }
 
-    private IEnumerable<string> HowToAccept() =>
+    private void WriteOtherServices(ServiceMap services)
+    {
+        var uncertain = services.GetImpactOfEntryPoints(finding.NotKnown);
+        WriteSection("May also affect", uncertain.IsEmpty ? [] : [ImpactText.List(uncertain, MostRoutes)]);
+        string[] path = [.. finding.Witness.Select(services.GetName).Distinct()];
+        WriteSection("Failure path", path.Length > 1 ? [string.Join(" → ", path)] : []);
+    }
+
+    private string[] DescribeAcceptance() =>
         finding.Acceptance is { State: AcceptanceState.Accepted } taken
             ? ["Accepted " + Words.Describe(taken)]
             :
             [
                 Words.HowToAccept(finding, assessment.System),
-                "That writes into .spof/risks.yml, with a last day within a year:",
+                "This adds an entry to .spof/risks.yml. The expiry date must be within a year:",
                 $"- finding: {finding.Fingerprint}",
-                "  owner: WHO ANSWERS FOR IT",
-                "  reason: WHY IT IS TAKEN",
+                "  owner: TEAM",
+                "  reason: WHY THE RISK IS ACCEPTABLE",
                 "  until: YYYY-MM-DD",
             ];
 
-    private static string Name(DeploymentTarget? target, string entryId) =>
-        target?.EntryPoints.FirstOrDefault(e => e.Id == entryId) is { } entry && entry.Name != entryId
-            ? $"{entry.Name} ({entryId})"
-            : entryId;
-
-    private void WriteList(string heading, IEnumerable<string> lines)
+    private void WriteSection(string heading, IEnumerable<string> lines, bool wraps = true)
     {
-        var all = lines.ToArray();
+        string[] all = [.. lines];
         if (all.Length == 0)
         {
             return;
         }
 
         output.WriteLine();
-        output.WriteLine(heading);
+        output.WriteLine(screen.Bold(heading));
         foreach (var line in all)
         {
-            output.WriteLine("  " + SafeText.MakeSafe(line, 2000));
+            output.WriteLine(
+                wraps
+                    ? string.Join(output.NewLine, WrappedText.Wrap("  ", line, screen.Width))
+                    : "  " + SafeText.MakeSafe(line, 2000)
+            );
         }
     }
 }

@@ -4,6 +4,7 @@ namespace Spof.Reporting;
 internal sealed class FindingText(TextWriter output, Assessment assessment, NextCommands commands)
 {
     private const int HeadWidth = 80;
+    private const int MostServices = 10;
 
     /// <summary>Lines shown of what lies in a domain, deciding ones first; <c>spof.json</c> and <c>spof explain</c> hold all.</summary>
     private const int LinesOfDomain = 5;
@@ -12,8 +13,6 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
         .System.Targets.SelectMany(t => t.Components.Select(c => (Key: ((string?)t.Id, c.Id), Component: c)))
         .DistinctBy(c => c.Key)
         .ToDictionary(c => c.Key, c => c.Component);
-
-    private readonly EntryPointNames _entryNames = new(assessment.System);
 
     private readonly bool _hasSeveralTargets = assessment.System.Targets.Count(t => t.Role == TargetRole.Judged) > 1;
 
@@ -32,25 +31,10 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
         var head =
             $"{Words.Describe(finding.Level), -5}  {SafeText.MakeSafe(finding.NodeName)}{(what.Length > 0 ? $"  ({what})" : "")}{Where(finding)}";
         output.WriteLine(head + new string(' ', Math.Max(2, HeadWidth - head.Length - finding.RuleId.Length)) + finding.RuleId);
-        if (finding.Class is null || finding.Modes.IsEmpty)
+        output.WriteWrapped("", finding.Message);
+        if (finding is { IsAboutFailure: true, Services: [_, _, ..] or [{ IsWhole: false }] })
         {
-            output.WriteWrapped("", finding.Message);
-        }
-        else
-        {
-            var modes = finding.Modes is [Mode.Read, Mode.Write]
-                ? ""
-                : $" ({string.Join(", ", finding.Modes.Select(Words.Describe))})";
-            output.WriteWrapped("stops: ", Names(finding, finding.Stops) + modes);
-            if (!finding.Survives.IsEmpty)
-            {
-                output.WriteWrapped("not stopped: ", Names(finding, finding.Survives, finding.SurvivesCount));
-            }
-        }
-
-        if (!finding.NotKnown.IsEmpty)
-        {
-            output.WriteWrapped("not known: ", Names(finding, finding.NotKnown));
+            output.WriteWrapped("affects   ", ImpactText.List(finding.Services, MostServices));
         }
 
         var shown = finding.Class > FailureClass.ThirdParty ? [.. finding.Chain.Take(LinesOfDomain)] : finding.Chain;
@@ -77,7 +61,7 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
         output.WriteWrapped("fix       ", finding.Fix);
         if (_effects.EffectOfFix(finding) is { } effect)
         {
-            output.WriteWrapped("wins      ", effect);
+            output.WriteWrapped("saves     ", effect);
         }
 
         if (finding.Acceptance is { } ended)
@@ -90,15 +74,10 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
             output.WriteWrapped("accepted  ", Words.Describe(elsewhere));
         }
 
-        output.WriteLine(
-            $"{WrappedText.Indent}accept    .spof/risks.yml: - {{ finding: {finding.Fingerprint[..8]}, owner: …, reason: …, until: … }}"
-        );
+        output.WriteLine($"{WrappedText.Indent}accept    {Words.HowToAccept(finding, assessment.System)}");
         output.WriteLine($"{WrappedText.Indent}          {SafeText.MakeSafe(commands.Explain(finding.Fingerprint[..8]))}");
         output.WriteLine();
     }
 
     private string Where(Finding finding) => _hasSeveralTargets ? "  in " + SafeText.MakeSafe(finding.TargetId ?? "code") : "";
-
-    private string Names(Finding finding, IEnumerable<string> entryIds, int count = 0) =>
-        Words.List(entryIds.Select(id => SafeText.MakeSafe(_entryNames.NameOf(finding, id))), count: count);
 }

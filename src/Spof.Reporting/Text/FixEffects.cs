@@ -8,12 +8,12 @@ internal sealed class FixEffects(Assessment assessment)
         .DistinctBy(a => a.Key)
         .ToDictionary(a => a.Key, a => a.Advice);
 
-    private readonly Dictionary<string, EffectText> _words = assessment
+    private readonly Dictionary<string, Lazy<EffectText>> _words = assessment
         .System.Targets.DistinctBy(t => t.Id)
-        .ToDictionary(t => t.Id, t => new EffectText(t), StringComparer.Ordinal);
+        .ToDictionary(t => t.Id, t => new Lazy<EffectText>(() => new(t)), StringComparer.Ordinal);
 
     /// <summary>
-    /// Such as "about 40 minutes a year for checkout, by standby:orders-db"; null where no change was tried out.
+    /// Such as "about 40 minutes a year for checkout (standby:orders-db)"; null where no change was tried out.
     /// </summary>
     public string? EffectOfFix(Finding finding)
     {
@@ -22,9 +22,10 @@ internal sealed class FixEffects(Assessment assessment)
             return null;
         }
 
-        var words = _words[finding.TargetId!];
-        var wins = words.Wins(advice.Effect, 1);
-        string[] others = [.. advice.Effect.Removes.Where(r => r != finding.NodeId)];
-        return $"{(wins.Length > 0 ? wins : "nothing stops with it any more")}, by {id}{(others.Length > 0 ? $"; also removes {words.Names(others)}" : "")}";
+        var words = _words[finding.TargetId!].Value;
+        var savings = words.DescribeSavings(advice.Effect, 1);
+        string[] others = [.. advice.Effect.Removes.Where(r => r != finding.NodeId).Select(words.GetName)];
+        var also = others.Length > 0 ? $"; also resolves {Phrases.List(others)}" : "";
+        return $"{(savings.Length > 0 ? savings : "an outage")} ({id}){also}";
     }
 }

@@ -26,10 +26,10 @@ internal sealed class HigherOrderTable(TextWriter output, Assessment assessment)
 
     private void Write(DeploymentTarget target, IEnumerable<HigherOrderCutSets> answers)
     {
-        var names = target.EntryPoints.ToDictionary(e => e.Id, e => e.Name, StringComparer.Ordinal);
+        var names = target.EntryPoints.ToDictionary(e => e.Id, e => e.Describe(), StringComparer.Ordinal);
         var counted = answers.ToArray();
         var orders = counted.Max(a => a.Counts.Length);
-        output.WriteLine("Smallest sets of instances and third parties whose loss stops an entry point, by size");
+        output.WriteLine("Minimal cut sets of instances and third parties, by size");
         output.WriteLine(
             "  " + "".PadRight(NameWidth) + string.Concat(Enumerable.Range(1, orders).Select(o => $"{o, CountWidth}"))
         );

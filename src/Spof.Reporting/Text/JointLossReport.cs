@@ -4,11 +4,7 @@ namespace Spof.Reporting;
 internal sealed class JointLossReport(TextWriter output, DeploymentTarget target)
 {
     private const int RowsOfCause = 8;
-    private readonly Dictionary<string, string> _entryPoints = target.EntryPoints.ToDictionary(
-        e => e.Id,
-        e => e.Name,
-        StringComparer.Ordinal
-    );
+    private readonly ServiceMap _services = new(target);
 
     public void Write(IEnumerable<JointLoss> losses)
     {
@@ -18,7 +14,7 @@ internal sealed class JointLossReport(TextWriter output, DeploymentTarget target
             return;
         }
 
-        output.WriteLine("What goes with one of these");
+        output.WriteLine("Blast radius of shared causes");
         foreach (var (cause, text) in rows)
         {
             output.WriteWrapped($"{Word(cause), -15}", text);
@@ -48,7 +44,7 @@ internal sealed class JointLossReport(TextWriter output, DeploymentTarget target
         {
             yield return (
                 cause.Key,
-                cause.Count() == 1 ? $"{cause.First().Name}: stops nothing" : $"none of {cause.Count()} stops anything"
+                cause.Count() == 1 ? $"{cause.First().Name}: takes nothing down" : $"none of {cause.Count()} takes anything down"
             );
         }
     }
@@ -56,8 +52,8 @@ internal sealed class JointLossReport(TextWriter output, DeploymentTarget target
     private string Effect(JointLoss loss)
     {
         var parts = new List<string>();
-        Add(loss.OnlyWrites ? "stops writes of" : "stops", loss.Stops);
-        Add("may stop", loss.MayStop);
+        Add(loss.OnlyWrites ? "blocks the writes of" : "takes down", loss.Stops);
+        Add("may take down", loss.MayStop);
         Add("degrades", loss.Degrades);
         return string.Join("; ", parts);
 
@@ -66,7 +62,7 @@ internal sealed class JointLossReport(TextWriter output, DeploymentTarget target
             if (entryPoints.Count > 0)
             {
                 parts.Add(
-                    $"{verb} {(entryPoints.Count == target.EntryPoints.Length && entryPoints.Count > 1 ? "all entry points" : Words.List(entryPoints.Select(e => _entryPoints.GetValueOrDefault(e, e))))}"
+                    $"{verb} {(entryPoints.Count == target.EntryPoints.Length && entryPoints.Count > 1 ? "all entry points" : _services.Describe(entryPoints))}"
                 );
             }
         }
@@ -76,8 +72,8 @@ internal sealed class JointLossReport(TextWriter output, DeploymentTarget target
         cause switch
         {
             JointCause.ThirdParty => "third party",
-            JointCause.BadDeployment => "bad change of",
-            JointCause.DataLoss => "data of",
+            JointCause.BadDeployment => "bad deployment",
+            JointCause.DataLoss => "data loss",
             _ => Words.Describe<JointCause>(cause),
         };
 }

@@ -24,6 +24,9 @@ public sealed record NextCommands(string? Path, string? ResultFile, ImmutableArr
     /// <summary>What stops without the node.</summary>
     public string Fail(string node) => Join(["spof", "fail", node, .. Source()]);
 
+    /// <summary>Lists the dependencies of each route.</summary>
+    public string Routes() => Join(["spof", "routes", .. Source()]);
+
     /// <summary>What to change first.</summary>
     public string Advise() => Join(["spof", "advise", .. Source()]);
 

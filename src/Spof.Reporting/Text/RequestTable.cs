@@ -16,22 +16,26 @@ internal sealed class RequestTable(TextWriter output, Assessment assessment)
         foreach (var target in assessment.System.JudgedTargets)
         {
             var requests = assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id)?.Requests ?? [];
-            var names = target.Components.DistinctBy(c => c.Id).ToDictionary(c => c.Id, c => c.Name, StringComparer.Ordinal);
+            var services = new ServiceMap(target);
             var entryNames = target
                 .EntryPoints.DistinctBy(e => e.Id)
-                .ToDictionary(e => e.Id, e => e.Name, StringComparer.Ordinal);
-            foreach (var request in requests.Where(r => IsNotable(r) || (isFull && (r.HopsTimed > 0 || r.Most is not null))))
+                .ToDictionary(e => e.Id, services.GetLabel, StringComparer.Ordinal);
+            var rows = requests
+                .Where(r => IsNotable(r) || (isFull && (r.HopsTimed > 0 || r.Most is not null)))
+                .GroupBy(r => entryNames.GetValueOrDefault(r.EntryPointId, r.EntryPointId))
+                .Select(same => same.MaxBy(r => (r.Unlimited.Length, r.Late.Length, r.Most?.Calls ?? 1))!);
+            foreach (var request in rows)
             {
                 if (isFirst)
                 {
-                    output.WriteLine("One request, when something behind it fails or hangs");
-                    Line("entry point", "calls of one part", "time limits", "breakers");
+                    output.WriteLine("Retries and timeouts of the worst request of each service");
+                    Line("service", "most calls", "timeouts", "circuit breakers");
                     isFirst = false;
                 }
 
                 Line(
                     entryNames.GetValueOrDefault(request.EntryPointId, request.EntryPointId),
-                    CallsOf(request, names),
+                    CallsOf(request, services),
                     LimitsOf(request),
                     BreakersOf(request)
                 );
@@ -47,9 +51,9 @@ internal sealed class RequestTable(TextWriter output, Assessment assessment)
     private static bool IsNotable(RequestAssessment request) =>
         !request.Late.IsEmpty || !request.Unlimited.IsEmpty || request.Most?.Path.Count(h => h.Attempts > 1) > 1;
 
-    private static string CallsOf(RequestAssessment request, Dictionary<string, string> names) =>
+    private static string CallsOf(RequestAssessment request, ServiceMap services) =>
         request.Most is { } most
-            ? $"{most.Calls.ToString("0", CultureInfo.InvariantCulture)} of {names.GetValueOrDefault(most.ComponentId, most.ComponentId)}"
+            ? $"{most.Calls.ToString("0", CultureInfo.InvariantCulture)} of {services.GetName(most.ComponentId)}"
             : "1 each";
 
     private static string LimitsOf(RequestAssessment request) =>
@@ -66,10 +70,5 @@ internal sealed class RequestTable(TextWriter output, Assessment assessment)
             $"{WrappedText.Indent}{Cell(entryPoint, NameWidth)}  {Cell(calls, CallsWidth)}  {Cell(limits, LimitsWidth)}  {breakers}".TrimEnd()
         );
 
-    /// <summary>Of a long name the end, which is where routes of one proxy differ.</summary>
-    private static string Cell(string text, int width)
-    {
-        var safe = SafeText.MakeSafe(text);
-        return (safe.Length <= width ? safe : "…" + safe[^(width - 1)..]).PadRight(width);
-    }
+    private static string Cell(string text, int width) => SafeText.MakeSafe(text).PadRight(width);
 }

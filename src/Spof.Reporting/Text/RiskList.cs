@@ -20,7 +20,7 @@ public sealed class RiskList
                     "",
                     "",
                     "accepted elsewhere",
-                    $"as {finding.AcceptedElsewhere!.Check}; that does not count here",
+                    $"as {finding.AcceptedElsewhere!.Check}; this does not accept the finding",
                     $"{finding.AcceptedElsewhere.At}",
                 }
                 :
@@ -30,7 +30,7 @@ public sealed class RiskList
                     taken.Owner,
                     $"{taken.Until:O}",
                     !finding.IsAccepted ? "expired"
-                    : taken.EndsSoon ? "ends soon"
+                    : taken.EndsSoon ? "expires soon"
                     : "accepted",
                     $"{taken.Reason} {taken.Ticket}".Trim(),
                     $"{taken.At}",

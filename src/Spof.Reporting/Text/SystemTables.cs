@@ -36,7 +36,7 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
         LeftOut[] missing = [.. assessment.Targets.SelectMany(t => t.LeftOut)];
         foreach (var part in missing)
         {
-            output.WriteWrapped("left out  ", part.Text);
+            output.WriteWrapped("skipped   ", part.Text);
         }
 
         if (missing.Length > 0)
@@ -47,9 +47,9 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
 
     private void WriteFirstAdvice()
     {
-        if (BestChange.In(assessment) is { } best)
+        if (FirstFix.Find(assessment) is { } fix)
         {
-            output.WriteWrapped("", $"Best change: {best} All changes: {commands.Advise()}");
+            output.WriteWrapped("", $"Fix first: {fix} All fixes: {commands.Advise()}");
             output.WriteLine();
         }
     }

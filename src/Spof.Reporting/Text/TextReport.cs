@@ -9,6 +9,8 @@ public sealed class TextReport(
     Screen? screen = null
 )
 {
+    private const int MostServiceLines = 30;
+
     private readonly NextCommands _commands = commands ?? NextCommands.Default;
     private readonly Screen _screen = screen ?? Screen.None;
     private readonly SystemModel _system = assessment.System;
@@ -29,7 +31,7 @@ public sealed class TextReport(
         }
 
         var isDetailed = detail >= TextDetail.Detailed;
-        new SystemSummary(output, assessment, _screen, _commands, isFull: isDetailed).Write();
+        WriteSummary();
         var text = new FindingText(output, assessment, _commands);
         foreach (var finding in open.Where(f => f.Level >= (isDetailed ? FindingLevel.Note : FindingLevel.Warning)))
         {
@@ -56,6 +58,24 @@ public sealed class TextReport(
         }
     }
 
+    private void WriteSummary()
+    {
+        var header = new ScanHeader(assessment, _screen, _commands);
+        var services = new ServiceTable(assessment, _screen, _commands);
+        header.FormatTitle(services.Count).ForEach(output.WriteLine);
+        foreach (var sentence in header.DescribeAlternatives().Concat(header.GetGaps()))
+        {
+            output.WriteFilled("", sentence, _screen.Width);
+        }
+
+        output.WriteLine();
+        if (services.Count > 0)
+        {
+            services.Format(detail >= TextDetail.Detailed ? int.MaxValue : MostServiceLines).ForEach(output.WriteLine);
+            output.WriteLine();
+        }
+    }
+
     private void WriteNotes(Finding[] open)
     {
         var notes = open.Where(f => f.Level == FindingLevel.Note).ToArray();
@@ -66,7 +86,7 @@ public sealed class TextReport(
                 .OrderBy(g => g.Key, StringComparer.Ordinal)
                 .Select(g => $"{g.Key} {g.Count()}");
             output.WriteLine(
-                $"{Words.Count(notes.Length, "note", "notes")} more ({string.Join(", ", byRule)}): {SafeText.MakeSafe(_commands.Scan("-v", "detailed"))}"
+                $"{Phrases.Count(notes.Length, "note", "notes")} ({string.Join(", ", byRule)}): {SafeText.MakeSafe(_commands.Scan("-v", "detailed"))}"
             );
             output.WriteLine();
         }
@@ -152,12 +172,12 @@ public sealed class TextReport(
                 && f is { IsAccepted: false, Level: > FindingLevel.None, Verdict: Verdict.Certain }
             );
             output.WriteLine(
-                $"Development target {SafeText.MakeSafe(target.Id)}, not judged: {Words.Count(points, "single point of failure", "single points of failure")}.   "
+                $"Development target {SafeText.MakeSafe(target.Id)}, not analyzed: {Phrases.Count(points, "single point of failure", "single points of failure")}.   "
                     + SafeText.MakeSafe(_commands.Scan("--target", target.Id))
             );
-            if (detail >= TextDetail.Detailed && Words.Unreached(target) is { } unreached)
+            if (detail >= TextDetail.Detailed && Words.GetUnreachedNames(target) is [_, ..] unreached)
             {
-                output.WriteWrapped("", unreached);
+                output.WriteWrapped("", $"No caller found for {Phrases.List(unreached)}");
             }
         }
     }
@@ -174,10 +194,10 @@ public sealed class TextReport(
         output.WriteWrapped(
             "C#          ",
             $"{Words.Projects(load)}{(reasons.Length == 0 ? "" : $" ({string.Join(", ", reasons)})")}, "
-                + $"{Words.Count(load.Files, "file", "files")}; {Words.Count(load.Calls, "call", "calls")} that may reach another service: {load.CallsBound} bound, "
-                + $"{load.CallsMatchedByName} told by name, {load.Calls - load.CallsBound - load.CallsMatchedByName} not understood; "
-                + $"{_system.Coverage.EndpointsResolved} of {Words.Count(_system.Coverage.Endpoints, "endpoint", "endpoints")} resolved; "
-                + $"packages: {load.PackagesStubbed} by assemblies that spof brings, {load.PackagesMissing} not found"
+                + $"{Phrases.Count(load.Files, "file", "files")}; {Phrases.Count(load.Calls, "call", "calls")} that may be remote: {load.CallsBound} bound, "
+                + $"{load.CallsMatchedByName} matched by name, {load.Calls - load.CallsBound - load.CallsMatchedByName} unresolved; "
+                + $"{_system.Coverage.EndpointsResolved} of {Phrases.Count(_system.Coverage.Endpoints, "endpoint", "endpoints")} resolved; "
+                + $"packages: {load.PackagesStubbed} from bundled reference assemblies, {load.PackagesMissing} not found"
         );
     }
 
@@ -185,10 +205,10 @@ public sealed class TextReport(
     {
         var judged = _system.JudgedTargets.ToArray();
         var coverage = _system.Coverage;
-        var share = coverage.Share is { } s ? $"{Math.Floor(s * 100):0} %" : "nothing to know";
+        var share = coverage.Share is null ? "not applicable" : Words.Known(coverage.Share);
         output.WriteLine(
-            $"Coverage {share}: {Words.Count(coverage.Endpoints - coverage.EndpointsResolved, "endpoint", "endpoints")} not linked, "
-                + $"{Words.Count(coverage.Values - coverage.ValuesKnown, "value", "values")} unknown, {Words.Count(coverage.InputsNotRead, "input", "inputs")} not read"
+            $"Coverage {share}: {Phrases.Count(coverage.Endpoints - coverage.EndpointsResolved, "endpoint", "endpoints")} unresolved, "
+                + $"{Phrases.Count(coverage.Values - coverage.ValuesKnown, "value", "values")} unknown, {Phrases.Count(coverage.InputsNotRead, "input", "inputs")} not read"
         );
         if (detail < TextDetail.Detailed)
         {
@@ -198,12 +218,12 @@ public sealed class TextReport(
         WriteLoad();
         foreach (var endpoint in judged.SelectMany(t => t.Unlinked))
         {
-            output.WriteWrapped(endpoint.IsProject ? "not deployed  " : "not linked  ", Words.Describe(endpoint));
+            output.WriteWrapped(endpoint.IsProject ? "not deployed  " : "unresolved  ", Words.Describe(endpoint));
         }
 
         foreach (var unknown in judged.SelectMany(t => t.Unknowns))
         {
-            output.WriteWrapped("not known   ", Words.Describe(unknown));
+            output.WriteWrapped("unknown     ", Words.Describe(unknown));
         }
 
         foreach (var same in _system.Gaps.GroupBy(g => (g.Kind == GapKind.Note, g.Reason)))
@@ -211,7 +231,7 @@ public sealed class TextReport(
             var places = same.Select(g => g.At.ToString()).ToArray();
             var (isNote, reason) = same.Key;
             output.WriteWrapped(
-                isNote ? "noted       " : "not read    ",
+                isNote ? "note        " : "not read    ",
                 places.Length == 1 ? $"{places[0]}: {reason}" : $"{reason}, {places.Length} times: {string.Join(", ", places)}"
             );
         }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Spof.Analysis;
 
 namespace Spof.Reporting;
 
@@ -23,8 +24,28 @@ internal static class Words
     public static string Describe<T>(T value)
         where T : struct, Enum => value.ToString().ToLowerInvariant();
 
+    public static string Describe(RouteState state) =>
+        state switch
+        {
+            RouteState.MayNotRestart => "may not restart",
+            RouteState.CannotRestart => "cannot restart",
+            RouteState.MayBeDown => "may be down",
+            _ => Describe<RouteState>(state),
+        };
+
+    public static string Describe(DependencyKind kind) =>
+        kind switch
+        {
+            DependencyKind.Required => "requires",
+            DependencyKind.Possible => "may need",
+            DependencyKind.Startup => "at startup:",
+            _ => "soft dependency:",
+        };
+
+    public static string Describe(ChangeKind kind) => kind == ChangeKind.Gone ? "resolved" : Describe<ChangeKind>(kind);
+
     /// <summary>Behind the name of a target that does not count for the gate.</summary>
-    public static string Describe(TargetRole role) => role == TargetRole.Development ? " (development, not judged)" : "";
+    public static string Describe(TargetRole role) => role == TargetRole.Development ? " (development, not analyzed)" : "";
 
     /// <summary>Such as "replicas: variable 'n' has no default (main.tf:4)".</summary>
     public static string Describe(Unknown unknown) =>
@@ -33,7 +54,7 @@ internal static class Words
     /// <summary>Such as "billing (code:Shop.Web): no component is named so; similar: k8s:shop/Service/bills (src/Web/Program.cs:12)".</summary>
     public static string Describe(UnlinkedEndpoint endpoint)
     {
-        var near = endpoint.Candidates.IsEmpty ? "" : $"; similar: {List(endpoint.Candidates, 3)}";
+        var near = endpoint.Candidates.IsEmpty ? "" : $"; similar: {Phrases.List(endpoint.Candidates, 3)}";
         return $"{endpoint.Text} ({endpoint.From}): {endpoint.Reason}{near}{(endpoint.Evidence.IsEmpty ? "" : $" ({endpoint.Evidence[^1].At})")}";
     }
 
@@ -42,7 +63,7 @@ internal static class Words
         string.Join(
             ", ",
             load.ProjectsByLoader.Select(l =>
-                $"{Count(l.Value, "project", "projects")} {(l.Key == "source" ? "from source" : "by --" + l.Key)}"
+                $"{Phrases.Count(l.Value, "project", "projects")} {(l.Key == "source" ? "from source" : "by --" + l.Key)}"
             )
         );
 
@@ -59,11 +80,11 @@ internal static class Words
 
     /// <summary>Such as "by team until 2027-03-31: planned (.spof/risks.yml:1)"; of one that ended, "by team, ended 2026-11-20: …".</summary>
     public static string Describe(Acceptance acceptance) =>
-        $"by {acceptance.Owner}{(acceptance.State == AcceptanceState.Accepted ? " until" : ", ended")} {acceptance.Until:yyyy-MM-dd}: {acceptance.Reason} ({acceptance.At})";
+        $"by {acceptance.Owner}{(acceptance.State == AcceptanceState.Accepted ? " until" : ", expired")} {acceptance.Until:yyyy-MM-dd}: {acceptance.Reason} ({acceptance.At})";
 
-    /// <summary>Such as "elsewhere, as checkov:CKV_AWS_157 (main.tf:12); that does not count here".</summary>
+    /// <summary>Such as "elsewhere, as checkov:CKV_AWS_157 (main.tf:12); this does not accept the finding".</summary>
     public static string Describe(SkippedCheck skipped) =>
-        $"elsewhere, as {skipped.Check} ({skipped.At}); that does not count here";
+        $"elsewhere, as {skipped.Check} ({skipped.At}); this does not accept the finding";
 
     /// <summary>"accepted", "expired", and beside a baseline "known" or "new"; else null.</summary>
     public static string? StateOf(Finding finding, Assessment assessment) =>
@@ -75,8 +96,8 @@ internal static class Words
     public static string HowToAccept(Finding finding, SystemModel system) =>
         $"spof risk accept {finding.Fingerprint[..8]}{(system.Repositories.IsEmpty ? "" : " --from RESULT")} --owner WHO --reason WHY --until DATE";
 
-    /// <summary>A share from 0 to 1, never rounded up: "91 %".</summary>
-    public static string Known(double? share) => $"{Math.Floor((share ?? 0) * 100)} %";
+    /// <summary>A share from 0 to 1, never rounded up: "91%".</summary>
+    public static string Known(double? share) => $"{Math.Floor((share ?? 0) * 100)}%";
 
     /// <summary>Availability, cut off and never rounded up: 98.42, 99.9866.</summary>
     public static string Percent(double percent)
@@ -85,32 +106,8 @@ internal static class Words
         return (Math.Floor((percent * unit) + 1e-6) / unit).ToString("0.####", CultureInfo.InvariantCulture);
     }
 
-    /// <summary>
-    /// The first step of a remedy, which stands alone: up to its first pause, and without the name beside which it is shown. Such as "add a standby with
-    /// automatic failover".
-    /// </summary>
-    /// <param name="remedy">The remedy in full.</param>
-    /// <param name="name">What is remedied.</param>
-    public static string FirstStep(string remedy, string name)
-    {
-        var fix = remedy
-            .Replace($" of '{name}'", "", StringComparison.Ordinal)
-            .Replace($" to '{name}'", "", StringComparison.Ordinal)
-            .Replace($"zone '{name}'", "it", StringComparison.Ordinal)
-            .Replace($"region '{name}'", "it", StringComparison.Ordinal)
-            .Replace($"'{name}'", "it", StringComparison.Ordinal);
-        var end = Pauses
-            .Select(p => fix.IndexOf(p, StringComparison.Ordinal))
-            .Where(at => at > 0)
-            .DefaultIfEmpty(fix.TrimEnd('.').Length)
-            .Min();
-        return char.ToLowerInvariant(fix[0]) + fix[1..end];
-    }
-
-    /// <summary>What is out of the answer because nothing shows how it is used; null where there is none, or no entry point at all.</summary>
-    public static string? Unreached(params DeploymentTarget[] targets)
-    {
-        string[] names =
+    /// <summary>Returns the names of the services and stores that no entry point is known to depend on.</summary>
+    public static string[] GetUnreachedNames(params DeploymentTarget[] targets) =>
         [
             .. targets
                 .Where(t => !t.EntryPoints.IsEmpty)
@@ -118,25 +115,6 @@ internal static class Words
                 .Select(c => c.Name)
                 .Distinct(),
         ];
-        return names.Length == 0 ? null : $"No entry point is known to need {List(names, 8)}: what leads there was not found.";
-    }
-
-    private static readonly string[] Pauses = [". ", ", ", ": ", "; ", " ("];
-
-    public static string Count(int n, string one, string many) => n == 1 ? $"1 {one}" : $"{n} {many}";
-
-    /// <summary>Names joined with commas; with more than <paramref name="most"/>, the first ones and how many more.</summary>
-    /// <param name="names">The names.</param>
-    /// <param name="most">How many are shown.</param>
-    /// <param name="count">How many there are, where not all are given.</param>
-    public static string List(IEnumerable<string> names, int most = 6, int count = 0)
-    {
-        var all = names.ToArray();
-        count = Math.Max(count, all.Length);
-        return count <= most
-            ? string.Join(", ", all)
-            : string.Join(", ", all.Take(most)) + $" and {count - Math.Min(most, all.Length)} more";
-    }
 
     /// <summary>What a node is, in brackets behind its name.</summary>
     public static string Describe(Component component)
@@ -154,9 +132,12 @@ internal static class Words
         else if (component.CanFail)
         {
             parts.Add(
-                component.Instances.IsUnknown ? "instances unknown"
-                : component.Instances is { IsExact: true, Min: 1 } ? "1 instance"
-                : $"{component.Instances} instances"
+                component.Instances switch
+                {
+                    { IsUnknown: true } => "replica count unknown",
+                    { IsExact: true, Min: 1 } => "1 instance",
+                    var count => $"{count} instances",
+                }
             );
         }
 

@@ -2,40 +2,43 @@ using System.Text;
 
 namespace Spof.Reporting;
 
-/// <summary>Lines below the head of a finding, or of whatever else has some.</summary>
+/// <summary>Wraps text between words. A word, and so a name or a path, is never broken.</summary>
 internal static class WrappedText
 {
     public const string Indent = "       ";
 
     private const int Width = 100;
 
-    /// <summary>Writes text in lines of the width, indented by the label and in the first line with it.</summary>
+    /// <summary>Writes indented text behind a label, at the default width.</summary>
     public static void WriteWrapped(this TextWriter output, string label, string text) =>
         output.WriteFilled(Indent + label, text, Width);
 
-    /// <summary>Writes text in lines of so many columns, the first one behind its head and the others indented by it; no word is broken.</summary>
-    public static void WriteFilled(this TextWriter output, string head, string text, int width)
+    /// <summary>Writes the lines that <see cref="Wrap"/> returns.</summary>
+    public static void WriteFilled(this TextWriter output, string head, string text, int width) =>
+        Wrap(head, text, width).ForEach(output.WriteLine);
+
+    /// <summary>Returns untrusted text in lines of the width. The first line starts with the head; the others are indented by it.</summary>
+    public static List<string> Wrap(string head, string text, int width)
     {
-        var room = width - head.Length;
+        var lines = new List<string>();
         var line = new StringBuilder();
-        var first = true;
         foreach (var word in SafeText.MakeSafe(text, 2000).Split(' '))
         {
-            if (line.Length > 0 && line.Length + 1 + word.Length > room)
+            if (line.Length > 0 && head.Length + line.Length + 1 + word.Length > width)
             {
-                Flush();
+                EndLine();
             }
 
             line.Append(line.Length == 0 ? "" : " ").Append(word);
         }
 
-        Flush();
+        EndLine();
+        return lines;
 
-        void Flush()
+        void EndLine()
         {
-            output.WriteLine((first ? head : new string(' ', head.Length)) + line);
+            lines.Add((lines.Count == 0 ? head : new string(' ', head.Length)) + line);
             line.Clear();
-            first = false;
         }
     }
 }

@@ -46,7 +46,11 @@ internal static class AdviseCommand
                 }
                 else
                 {
-                    new AdviceReport(stdout, target, list.Unit, source.Next(parsed)).Write(advice, parsed.GetValue(top), plan);
+                    new AdviceReport(stdout, target, list.Unit, source.Next(parsed), source.Output.GetScreen(parsed)).Write(
+                        advice,
+                        parsed.GetValue(top),
+                        plan
+                    );
                 }
             }
 

@@ -46,7 +46,7 @@ internal static class ExplainCommand
 
             foreach (var finding in findings)
             {
-                new FindingReport(stdout, assessment, finding).Write();
+                new FindingReport(stdout, assessment, finding, source.Output.GetScreen(parsed)).Write();
                 stdout.WriteLine();
             }
 

@@ -99,7 +99,11 @@ internal static class FailCommand
             {
                 foreach (var (target, result) in answers)
                 {
-                    new FailReport(stdout, target, result, new(assessment.System)).Write();
+                    var showsTarget = answers.Count > 1 || system.JudgedTargets.Skip(1).Any() || target.Role != TargetRole.Judged;
+                    new FailReport(stdout, target, result, source.Output.GetScreen(parsed), new(assessment.System))
+                    {
+                        ShowsTarget = showsTarget,
+                    }.Write();
                 }
             }
 

@@ -35,20 +35,26 @@ internal static class FindingSearch
         var ids = targets.SelectMany(t => WhatIf.Find(t, name), (t, id) => (Target: (string?)t.Id, Id: id)).ToHashSet();
         var entryPoints = targets
             .SelectMany(
-                t => t.EntryPoints.Where(e => e.Id == name || IsCalled(e.Name, name)),
+                t =>
+                    t.EntryPoints.Where(e =>
+                        e.Id == name || e.Routes.Prepend(e.Name).Any(route => route == name || IsCalled(route, name))
+                    ),
                 (t, e) => (Target: (string?)t.Id, e.Id)
             )
             .ToHashSet();
         Finding[] found =
         [
-            .. assessment.Findings.Where(f =>
-                f.Level > FindingLevel.None
-                && (
-                    ids.Contains((f.TargetId, f.NodeId))
-                    || f.NodeName == name
-                    || f.Stops.Any(e => entryPoints.Contains((f.TargetId, e)))
+            .. assessment
+                .Findings.Where(f =>
+                    f.Level > FindingLevel.None
+                    && (
+                        ids.Contains((f.TargetId, f.NodeId))
+                        || f.NodeName == name
+                        || f.Services.Any(s => s.Name == name)
+                        || f.Stops.Any(e => entryPoints.Contains((f.TargetId, e)))
+                    )
                 )
-            ),
+                .OrderBy(f => f.NodeName != name),
         ];
         Finding[] judged = [.. found.Where(f => f.TargetRole == TargetRole.Judged)];
         return judged.Length > 0 ? judged

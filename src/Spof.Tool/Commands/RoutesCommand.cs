@@ -8,9 +8,9 @@ internal static class RoutesCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
-        var program = new Argument<string?>("program")
+        var program = new Argument<string?>("service")
         {
-            Description = "Show only this program.",
+            Description = "Show only this service or program.",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var source = new AssessmentSource(new FormatOptions(FormatOptions.Text, FormatOptions.Json, "csv"), program);
@@ -18,32 +18,33 @@ internal static class RoutesCommand
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            var projects = ConfiguredPrograms.DecideByFiles(
-                (await source.LoadAsync(parsed, stderr, cancellationToken)).System.Projects,
-                environment: null
-            );
+            var system = (await source.LoadAsync(parsed, stderr, cancellationToken)).System;
+            var projects = ConfiguredPrograms.DecideByFiles(system.Projects, environment: null);
             var wanted = source.Scan.Input.GetNames(parsed).FirstOrDefault();
-            var rows = EntryRow.RowsOf(projects, wanted);
-            if (rows.IsEmpty)
+            var report = new RoutesReport(system, EntryRow.RowsOf(projects), wanted);
+            if (report.IsEmpty)
             {
-                var known = projects.Where(p => !p.Entries.IsEmpty).Select(p => p.AssemblyName).ToArray();
+                var services = system
+                    .JudgedTargets.SelectMany(target => new ServiceMap(target).Services)
+                    .Select(service => service.Name);
+                string[] known = [.. services.Union(projects.Where(p => !p.Entries.IsEmpty).Select(p => p.AssemblyName))];
                 var problem =
                     known.Length == 0
                         ? "No program with routes, consumers or jobs was found."
-                        : $"No program named '{wanted}' has routes, consumers or jobs. Programs that do: {string.Join(", ", known)}.";
+                        : $"No service or program is named '{wanted}'. The names are {Phrases.List(known, most: 20)}.";
                 throw new UserError(problem + PathOptions.SuggestFolder(source.Scan.Input.GetNames(parsed)));
             }
 
             switch (source.Output.GetFormat(parsed))
             {
                 case "csv":
-                    EntryCsv.Write(stdout, rows);
+                    EntryCsv.Write(stdout, report.Calls);
                     break;
                 case FormatOptions.Json:
-                    stdout.WriteLine(EntryJson.Text(rows));
+                    report.WriteJson(stdout);
                     break;
                 default:
-                    EntryTable.Write(stdout, rows);
+                    report.WriteText(stdout, source.Output.GetScreen(parsed));
                     break;
             }
 

@@ -66,6 +66,7 @@ internal sealed record Server(string Name, string? Product, ServerKind Kind, Con
     public static readonly Server RabbitMq = Row(
         new("RabbitMq", "RabbitMQ", ServerKind.Broker, ConnectionProvider.RabbitMq)
         {
+            AlsoServes = ["Mqtt"],
             Driver = new("RabbitMQ.Client 7.2.2") { Connect = (45, "RequestedConnectionTimeout") },
         }
     );
@@ -83,24 +84,36 @@ internal sealed record Server(string Name, string? Product, ServerKind Kind, Con
     public static readonly Server Kafka = Row(
         new("Kafka", "Kafka", ServerKind.Broker, ConnectionProvider.Kafka) { FindsOtherMembers = true }
     );
-    public static readonly Server Elasticsearch = Row(new("Elasticsearch", "Elasticsearch", ServerKind.SearchEngine));
-    public static readonly Server OpenSearch = Row(new("OpenSearch", "OpenSearch", ServerKind.SearchEngine));
+    public static readonly Server Elasticsearch = Row(
+        new("Elasticsearch", "Elasticsearch", ServerKind.SearchEngine) { AlsoServes = ["OpenSearch"] }
+    );
+    public static readonly Server OpenSearch = Row(
+        new("OpenSearch", "OpenSearch", ServerKind.SearchEngine) { AlsoServes = ["Elasticsearch"] }
+    );
     public static readonly Server ServiceBus = Row(
         new("ServiceBus", "Azure Service Bus", ServerKind.Broker, ConnectionProvider.ServiceBus)
     );
     public static readonly Server AzureStorage = Row(
         new("AzureStorage", "Azure Storage", ServerKind.ObjectStore, ConnectionProvider.Storage)
     );
-    public static readonly Server Cosmos = Row(new("Cosmos", "Azure Cosmos DB", ServerKind.Database, ConnectionProvider.Cosmos));
+    public static readonly Server Cosmos = Row(
+        new("Cosmos", "Azure Cosmos DB", ServerKind.Database, ConnectionProvider.Cosmos)
+        {
+            AlsoServes = ["MongoDb", "Cassandra", "PostgreSql"],
+        }
+    );
     public static readonly Server Sqs = Row(new("Sqs", "Amazon SQS", ServerKind.Broker) { AmazonName = "sqs" });
     public static readonly Server Sns = Row(new("Sns", "Amazon SNS", ServerKind.Broker) { AmazonName = "sns" });
-    public static readonly Server S3 = Row(new("S3", "Amazon S3", ServerKind.ObjectStore) { AmazonName = "s3" });
+    public static readonly Server S3 = Row(
+        new("S3", "Amazon S3", ServerKind.ObjectStore) { AmazonName = "s3", AlsoServes = ["Minio"] }
+    );
     public static readonly Server DynamoDb = Row(
         new("DynamoDb", "Amazon DynamoDB", ServerKind.Database) { AmazonName = "dynamodb" }
     );
     public static readonly Server Nats = Row(
         new("Nats", "NATS", ServerKind.Broker, ConnectionProvider.Nats)
         {
+            AlsoServes = ["Mqtt"],
             FindsOtherMembers = true,
             Driver = new("NATS.Net 3.4.0")
             {
@@ -116,7 +129,9 @@ internal sealed record Server(string Name, string? Product, ServerKind Kind, Con
     );
     public static readonly Server Oracle = Row(new("Oracle", "Oracle", ServerKind.Database, ConnectionProvider.Oracle));
     public static readonly Server Firebird = Row(new("Firebird", "Firebird", ServerKind.Database));
-    public static readonly Server ClickHouse = Row(new("ClickHouse", "ClickHouse", ServerKind.Database));
+    public static readonly Server ClickHouse = Row(
+        new("ClickHouse", "ClickHouse", ServerKind.Database) { AlsoServes = ["MySql", "PostgreSql"] }
+    );
     public static readonly Server InfluxDb = Row(new("InfluxDb", "InfluxDB", ServerKind.Database));
     public static readonly Server Neo4J = Row(new("Neo4j", "Neo4j", ServerKind.Database));
     public static readonly Server Qdrant = Row(new("Qdrant", "Qdrant", ServerKind.Database));
@@ -127,14 +142,16 @@ internal sealed record Server(string Name, string? Product, ServerKind Kind, Con
     public static readonly Server Meilisearch = Row(new("Meilisearch", "Meilisearch", ServerKind.SearchEngine));
     public static readonly Server AzureSearch = Row(new("AzureSearch", "AI Search", ServerKind.SearchEngine));
     public static readonly Server EventHubs = Row(
-        new("EventHubs", "Azure Event Hubs", ServerKind.Broker, ConnectionProvider.ServiceBus)
+        new("EventHubs", "Azure Event Hubs", ServerKind.Broker, ConnectionProvider.ServiceBus) { AlsoServes = ["Kafka"] }
     );
     public static readonly Server KeyVault = Row(new("KeyVault", "Key Vault", ServerKind.Service));
     public static readonly Server LanguageModel = Row(new("LanguageModel", null, ServerKind.Service));
     public static readonly Server Database = Row(new("Database", "database", ServerKind.Database));
-    public static readonly Server Minio = Row(new("Minio", "MinIO", ServerKind.ObjectStore));
+    public static readonly Server Minio = Row(new("Minio", "MinIO", ServerKind.ObjectStore) { AlsoServes = ["S3"] });
     public static readonly Server Mqtt = Row(new("Mqtt", "MQTT", ServerKind.Broker));
-    public static readonly Server Pulsar = Row(new("Pulsar", "Pulsar", ServerKind.Broker));
+    public static readonly Server Pulsar = Row(
+        new("Pulsar", "Pulsar", ServerKind.Broker) { AlsoServes = ["Kafka", "RabbitMq", "Mqtt"] }
+    );
     public static readonly Server Http = Row(new("Http", null, ServerKind.Service));
     public static readonly Server Grpc = Row(new("Grpc", null, ServerKind.Service));
     public static readonly Server WebSocket = Row(new("WebSocket", null, ServerKind.Service));
@@ -164,6 +181,19 @@ internal sealed record Server(string Name, string? Product, ServerKind Kind, Con
 
     /// <summary>True for what is called by a URI: a bare word is no host there.</summary>
     public bool IsWeb => this == Http || this == Grpc || this == WebSocket || this == OpenId;
+
+    /// <summary>True for a protocol that any program may serve.</summary>
+    public bool IsGeneralPurpose => IsWeb || this == Tcp || this == Udp;
+
+    /// <summary>Names of the other rows whose clients can also connect to this product.</summary>
+    public string[] AlsoServes { get; init; } = [];
+
+    /// <summary>Returns the row of a product, by its name in words; null when there is none.</summary>
+    public static Server? FindByProduct(string product) => ByName.Values.FirstOrDefault(server => server.Product == product);
+
+    /// <summary>Returns true when a client of the given row can connect to this product.</summary>
+    public bool Accepts(Server client) =>
+        client.Product == Product || client == Database || this == Database || Array.IndexOf(AlsoServes, client.Name) >= 0;
 
     /// <summary>The row of that name, in any case; null when there is none.</summary>
     public static Server? Named(string name) => ByName.TryGetValue(name, out var server) ? server : null;

@@ -81,7 +81,7 @@ public sealed partial class SecrecyTests
         new TextReport(text, assessment, TextDetail.Diagnostic).Write();
         foreach (var finding in assessment.Findings)
         {
-            new FindingReport(text, assessment, finding).Write();
+            new FindingReport(text, assessment, finding, Screen.None).Write();
         }
 
         return Encoding.UTF8.GetString(json.ToArray()) + Encoding.UTF8.GetString(sarif.ToArray()) + text;

@@ -38,6 +38,9 @@ const DRAWN_AS = { objectstore: 'database', searchengine: 'database', volume: 'd
 
 const icon = kind => svg('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': true }, svg('path', { d: ICONS[DRAWN_AS[kind] ?? kind] ?? ICONS.node }));
 
+/** Returns a name that can wrap after its separators, and so need not break within a word. */
+const breakable = name => name.split(/(?<=[._/:])|(?<=[a-z]{3})(?=[A-Z])/).flatMap((word, i) => i ? [h('wbr'), word] : [word]);
+
 /** A state by shape, word and colour. */
 const mark = (tone, word) => h(`span.mark.${tone}`, h('i', { 'aria-hidden': true }), word);
 
@@ -58,7 +61,7 @@ const pagedList = (selector, items, draw, size) => (list => [list, paged(list, i
 
 function table({ title, note, head, rows }, size) {
   const body = h('tbody');
-  const more = paged(body, rows, row => h('tr', row.map((cell, i) => h('td', { 'data-label': head[i] }, cell))), size);
+  const more = paged(body, rows, row => h('tr', row.map((cell, i) => h('td', { 'data-label': head[i] }, i ? cell : breakable(cell)))), size);
   return h('section.sheet', h('h2', title), h('p.faint', note),
     rows.length ? [h('table', h('thead', h('tr', head.map(name => h('th', { scope: 'col' }, name)))), body), more] : h('p', 'Nothing to list.'));
 }

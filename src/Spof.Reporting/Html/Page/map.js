@@ -75,9 +75,9 @@ function flowMap(target, focus, card, classOf) {
   const flow = h('div.flow', canvas, columns.map(slots => h('div.column', slots.map(slot => slot.element = slot.isLane ? h('div.lane') : card(slot.part)))));
   new ResizeObserver(() => drawWays(canvas, ways, classOf)).observe(flow);
   return [
-    !isWhole && h('p.faint', `Around ${focus.name}: ${edges.length} of its ${focus.users.length + focus.needs.length} links. Choose a part to move on.`),
-    parts.length > 0 && [h('div.scroll', flow), h('p.legend', h('span.hard', 'needs'), h('span.soft', 'runs on without'), h('span.unknown', 'not known'))],
-    loose.length > 0 && h('div.domain.loose', h('p.title', 'No link to or from these is known'), h('div.cards', loose.map(part => card(part)))),
+    !isWhole && h('p.faint', `Around ${focus.name}: ${edges.length} of its ${focus.users.length + focus.needs.length} links. Select a component to see its links.`),
+    parts.length > 0 && [h('div.scroll', flow), h('p.legend', h('span.hard', 'hard dependency'), h('span.soft', 'soft dependency'), h('span.unknown', 'unknown'))],
+    loose.length > 0 && h('div.domain.loose', h('p.title', 'No known dependencies or callers'), h('div.cards', loose.map(part => card(part)))),
   ];
 }
 
@@ -103,6 +103,6 @@ function domainMap(target, first, held, card, heading) {
     return domains.length > 0 && pagedList('div.domains', domains, domain => h('div.domain', heading(domain), boxes(domain.id, each), cards(domain.id, each)), MOST_DOMAINS);
   };
   const loose = (place, title, room) => held.has(place) && h('div.domain.loose', h('p.title', title), cards(place, room));
-  return h('div.stack', boxes('', MOST_IN_DOMAINS / 2), loose('anywhere', 'No file says where these run', MOST_IN_DOMAINS / 3), loose('outside', 'Third parties', MOST_IN_DOMAINS / 6),
-    !held.size && h('p', 'No part to show.'));
+  return h('div.stack', boxes('', MOST_IN_DOMAINS / 2), loose('anywhere', 'Placement unknown', MOST_IN_DOMAINS / 3), loose('outside', 'Third parties', MOST_IN_DOMAINS / 6),
+    !held.size && h('p', 'No component to show.'));
 }

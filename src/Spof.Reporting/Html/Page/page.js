@@ -1,7 +1,13 @@
 // The page is a function of the address: what follows "#" holds the tab, the selection and what is gone.
 
-const TABS = { map: 'Map', findings: 'Findings', fixes: 'Fixes', domains: 'Domains', load: 'Load', budget: 'Downtime', accepted: 'Accepted', coverage: 'Coverage', method: 'Method' };
-const STATES = [['up', 'goes on'], ['less', 'goes on with less'], ['open', 'not known'], ['warning', 'may stop'], ['error', 'stops']];
+const TABS = { services: 'Services', map: 'Map', findings: 'Findings', fixes: 'Fixes', domains: 'Failure domains', load: 'Load', budget: 'Downtime', accepted: 'Accepted', coverage: 'Coverage', method: 'Method' };
+const STATES = [['up', 'up'], ['less', 'degraded'], ['open', 'unknown'], ['warning', 'may be down'], ['error', 'down']];
+
+/** The states of a route after a failure, from best to worst, as in `spof fail`. */
+const ROUTE_STATES = [
+  ['up', 'up'], ['less', 'degraded'], ['open', 'may not restart'], ['open', 'unknown'], ['less', 'cannot restart'], ['warning', 'may be down'], ['error', 'down'],
+];
+const CERTAIN_STATES = ['degraded', 'cannot restart', 'down'];
 
 async function unpack(id) {
   const text = byId(id).textContent, bytes = Uint8Array.fromBase64?.(text) ?? Uint8Array.from(atob(text), c => c.charCodeAt(0));
@@ -23,7 +29,7 @@ function go(changes) {
 
 /** `gone` names what is lost as a whole, `one` each single instance. */
 const without = (key, id) => state.getAll(key).filter(other => other !== id);
-const lose = id => go({ tab: null, part: id, gone: [...without('gone', id), id], one: without('one', id) });
+const lose = id => go({ tab: 'map', part: id, gone: [...without('gone', id), id], one: without('one', id) });
 const restore = id => go({ gone: without('gone', id), one: without('one', id) });
 const restoreAll = () => go({ gone: null, one: null, fix: null });
 
@@ -45,28 +51,28 @@ function fateOf(part) {
   if (!outcome || position === undefined) return undefined;
   const own = outcome.fallOf(position), lost = outcome.instances.get(position) ?? 0;
   if (outcome.overloaded.has(position)) return own.state === STOPPED ? ['error', 'overloaded', 0] : ['warning', 'may be overloaded', 0];
-  if (own.state === STOPPED && own.round === 0) return lost < part.instances ? ['error', 'too few left', 0] : ['gone', 'gone', 0];
+  if (own.state === STOPPED && own.round === 0) return lost < part.instances ? ['error', 'too few instances', 0] : ['gone', 'failed', 0];
   const worst = (part.routes ?? []).map(id => outcome.fallOf(simulation.positions.get(id) ?? -1)).reduce((a, b) => b.state > a.state ? b : a, own);
-  if (worst !== own && worst.state === STOPPED) return ['error', 'routes stop', worst.round];
-  return worst.state > UP ? [...STATES[worst.state], worst.round] : lost > 0 ? ['up', 'hit, goes on', 0] : undefined;
+  if (worst !== own && worst.state === STOPPED) return ['error', 'routes down', worst.round];
+  return worst.state > UP ? [...STATES[worst.state], worst.round] : lost > 0 ? ['up', 'hit, still up', 0] : undefined;
 }
 
 const selectable = node => ({ 'data-node': node.id, 'aria-pressed': state.get('part') === node.id, dblclick: () => lose(node.id) });
 const isDomainLost = id => losses.has(id) || (target.nodes.has(id) && isDomainLost(target.nodes.get(id).parent));
 
 function card(part, share) {
-  const [tone, word] = (isDomainLost(share?.domainId) ? ['gone', 'gone'] : fateOf(part)) ?? (!outcome && part.level ? [part.level, 'single point'] : []);
+  const [tone, word] = (isDomainLost(share?.domainId) ? ['gone', 'failed'] : fateOf(part)) ?? (!outcome && part.level ? [part.level, 'SPOF'] : []);
   return button(`part ${part.id} ${share?.domainId}`, [
-    icon(part.kind), h('b', part.name), h('small', part.what, share?.instances < part.instances && `, ${share.instances} here`), tone && mark(tone, word),
+    icon(part.kind), h('b', breakable(part.name)), h('small', part.what, share?.instances < part.instances && `, ${share.instances} here`), tone && mark(tone, word),
   ], () => go({ part: part.id }), { ...selectable(part), class: `card ${tone ?? ''} ${outcome && tone ? 'hit' : ''}` });
 }
 
-const heading = domain => button(`part ${domain.id}`, [h('small', domain.kind), h('b', domain.name), isDomainLost(domain.id) ? mark('gone', 'gone') : !outcome && domain.level && mark(domain.level, 'single point')],
+const heading = domain => button(`part ${domain.id}`, [h('small', domain.kind), h('b', breakable(domain.name)), isDomainLost(domain.id) ? mark('gone', 'failed') : !outcome && domain.level && mark(domain.level, 'SPOF')],
   () => go({ part: domain.id }), { ...selectable(domain), class: 'title' });
 
 function mapOf(view, fallen) {
   const wanted = (state.get('find') ?? '').toLowerCase(), selected = target.nodes.get(state.get('part'));
-  const urgent = target.urgent ??= ['error', 'warning', undefined].flatMap(level => target.parts.filter(part => part.level === level));
+  const urgent = target.urgentParts ??= ['error', 'warning', undefined].flatMap(level => target.parts.filter(part => part.level === level));
   if (view === 'domains' || wanted) {
     const isWanted = part => part.name.toLowerCase().includes(wanted), first = target.parts.length > MOST_IN_DOMAINS ? [...fallen.keys()].filter(isWanted) : [];
     return domainMap(target, placesOf(target, first), wanted ? placesOf(target, urgent.filter(isWanted)) : target.places ??= placesOf(target, urgent), card, heading);
@@ -77,43 +83,89 @@ function mapOf(view, fallen) {
     edge => isDown(edge.from) && isDown(edge.to) && edge.strength === 'hard' ? 'broken' : [edge.from, edge.to].includes(selected) ? 'chosen' : '');
 }
 
-function stateOfEntryPoint([read, write, start]) {
-  const worst = Math.max(read, write), [tone, word] = STATES[worst];
-  return worst < NOT_KNOWN && start >= MAY_STOP ? mark('less', start === STOPPED ? 'runs, cannot start' : 'runs, may not start') : mark(tone, worst > NOT_KNOWN && read !== write ? `${word} ${read > write ? 'reading' : 'writing'}` : word);
+/** Returns the position in ROUTE_STATES of a route after the simulated failure. */
+function stateOfRoute(route) {
+  const wordOf = ([read, write, start]) => {
+    const now = Math.max(read, write);
+    if (now >= MAY_STOP) return STATES[now][1];
+    if (start === STOPPED) return 'cannot restart';
+    return start === MAY_STOP && now < NOT_KNOWN ? 'may not restart' : STATES[now][1];
+  };
+  return Math.max(...route.components.map(outcome.statesOf).map(wordOf).map(word => ROUTE_STATES.findIndex(state => state[1] === word)));
 }
 
+/** Returns each service with the states of its routes, the worst first. */
+const serviceStates = () => outcome.services ??= target.routes
+  .map((routes, i) => ({ name: target.serviceNames[i], routes: routes.map(route => ({ name: route.name, state: stateOfRoute(route) })) }))
+  .map(service => ({ ...service, state: Math.max(...new Set(service.routes.map(route => route.state))) }))
+  .sort((a, b) => b.state - a.state);
+
 function verdict() {
-  const count = (least, most) => outcome.entryPoints.filter(([read, write]) => Math.max(read, write) >= least && Math.max(read, write) <= most).length;
-  const stopped = count(STOPPED, STOPPED), open = count(NOT_KNOWN, MAY_STOP);
-  const all = `of ${target.entryPoints.length} entry point${target.entryPoints.length === 1 ? '' : 's'}`;
-  return open && !stopped ? `${open} ${all} may stop` : `${stopped} ${all} ${stopped === 1 ? 'stops' : 'stop'}${open ? `; ${open} more may` : ''}`;
+  const services = serviceStates();
+  const certain = services.filter(service => service.routes.some(route => CERTAIN_STATES.includes(ROUTE_STATES[route.state][1]))).length;
+  const possible = services.filter(service => service.state > UP).length - certain;
+  const all = `of ${services.length} service${services.length === 1 ? '' : 's'}`;
+  if (!certain) return possible ? `${possible} ${all} may be affected` : 'no service is affected';
+  return `${certain} ${all} ${certain === 1 ? 'is' : 'are'} affected${possible ? `, and ${possible} more may be` : ''}`;
+}
+
+function serviceState({ name, routes, state }) {
+  const worst = routes.filter(route => route.state === state).length;
+  const share = state > UP && worst < routes.length && h('small', ` ${worst} of ${routes.length} routes`);
+  return h('details', h('summary', h('span', breakable(name), share), mark(...ROUTE_STATES[state])),
+    pagedList('ul.entries', routes.toSorted((a, b) => b.state - a.state), route => h('li', h('span', breakable(route.name)), mark(...ROUTE_STATES[route.state])), 8));
 }
 
 function impact(fallen) {
-  const rows = target.entryPoints.map((entry, e) => ({ entry, states: outcome ? outcome.entryPoints[e] : [UP, UP, UP] }))
-    .sort((a, b) => Math.max(b.states[READ], b.states[WRITE]) - Math.max(a.states[READ], a.states[WRITE]) || a.entry.tier - b.entry.tier);
+  if (!outcome) return undefined;
   const waves = [...Map.groupBy([...fallen].filter(([, [tone]]) => tone === 'gone' || tone === 'error'), ([, fate]) => fate[2]).values()];
   const names = wave => wave.slice(0, 4).map(([part]) => part.name).join(', ') + (wave.length > 4 ? ` and ${wave.length - 4} more` : '');
-  return h('section.sheet', h('h2', outcome ? verdict() : 'Entry points'),
-    pagedList('ul.entries', rows, ({ entry, states }) => h('li', h('span', entry.name), outcome ? stateOfEntryPoint(states) : h('small', `tier ${entry.tier}`)), 8),
-    waves.length > 1 && [h('h3', 'In this order'), pagedList('ol.wave', waves, wave => h('li', names(wave)), 5)]);
+  return h('section.sheet', h('h2.sentence', verdict()), pagedList('div.states', serviceStates(), serviceState, 10),
+    waves.length > 1 && [h('h3', 'Order of failures'), pagedList('ol.wave', waves, wave => h('li', names(wave)), 5)]);
 }
 
-const fixSwitch = one => button(`fix ${one.id}`, one.text, () => go(one === fix ? { fix: null } : { tab: null, fix: one.id, part: one.node, ...losses.size ? {} : { gone: one.node } }),
+/** A row of the table of services. Its routes are drawn when it is first opened. */
+function serviceRow(service) {
+  const routes = h('div'), position = target.services.indexOf(service);
+  const route = one => h('li', h('span.route', breakable(one.name)), h('span', (one.dependencies.length ? one.dependencies : ['no remote dependencies']).map(line => h('p', line))));
+  const toggle = async () => {
+    await detailsLoaded;
+    if (!routes.hasChildNodes()) routes.append(...pagedList('ul.routes', target.routes[position], route, 25));
+  };
+  return h('details', { toggle },
+    h('summary', h('b', mark(service.tone, h('span.unseen', { error: 'at risk', up: 'redundant', open: 'unknown' }[service.tone])), h('span', breakable(service.name))),
+      h('small', service.size), h('span', service.summary)),
+    routes);
+}
+
+const serviceTable = size => h('section.sheet', h('h2', 'Services'), h('p.faint', 'The dependencies of each service that are not known to be redundant. Open a service to see its routes.'),
+  target.services.length ? pagedList('div.services', target.services, serviceRow, size) : h('p', 'No service was found.'),
+  target.serviceCount > target.services.length && h('p.faint', `These are the first ${target.services.length} of ${target.serviceCount}. "spof routes" lists all of them.`));
+
+const urgentRow = finding => h('li',
+  h('div.bar', h('b', breakable(finding.name)), mark(finding.level, finding.level)), h('p', finding.impact), h('p.faint', finding.action),
+  h('div.row.controls', target.nodes.has(finding.node) && button(undefined, 'Simulate failure', () => lose(finding.node), { class: 'link' }),
+    button(undefined, 'Show the evidence', () => go({ tab: 'findings', about: finding.node }), { class: 'link' })));
+
+const servicesTab = () => h(target.urgent.length ? 'div.overview' : 'div', serviceTable(20),
+  target.urgent.length > 0 && h('section.sheet', h('h2', 'Errors and warnings, the most urgent first'), pagedList('ol.urgent', target.urgent, urgentRow, 8)));
+
+const fixTitle = one => `${target.nodes.get(one.node)?.name ?? one.id}: ${one.text}`;
+const fixSwitch = (one, label) => button(`fix ${one.id}`, label, () => go(one === fix ? { fix: null } : { tab: 'map', fix: one.id, part: one.node, ...losses.size ? {} : { gone: one.node } }),
   { role: 'switch', 'aria-checked': one === fix });
 
 function selection() {
   const node = target.nodes.get(state.get('part'));
-  if (!node) return h('section.sheet.hint', h('h2', 'If this disappears, what stops?'), h('p.faint', 'Choose a part, host or zone on the map, and make it disappear.'));
+  if (!node) return h('section.sheet.hint', h('h2', 'What is down if this fails?'), h('p.faint', 'Select a component, host or zone on the map, and simulate its failure.'));
   connect(target);
   const lost = losses.get(node.id), fixes = (target.fixes ?? []).filter(one => one.node === node.id && one.model);
   const links = (title, edges, end) => edges?.length > 0 && [h('h3', title), pagedList('div.row', edges, edge => button(undefined, edge[end].name, () => go({ part: edge[end].id }), { class: 'link' }), 6)];
-  return h('section.sheet.selection', h('h2', node.name), h('p.faint', node.what ?? node.kind, node.whose && ` · ${node.whose}`), outcome && h('p.verdict', verdict()),
+  return h('section.sheet.selection', h('h2', breakable(node.name)), h('p.faint', node.what ?? node.kind, node.whose && ` · ${node.whose}`), outcome && h('p.verdict', verdict()),
     h('div.row.actions',
-      button('lose', lost === 0 ? 'Bring it back' : 'Make it disappear', () => (lost === 0 ? restore : lose)(node.id), { class: lost === 0 ? undefined : 'primary' }),
-      lost !== 0 && node.instances > (lost ?? 0) + 1 && button('one', 'Lose one instance', () => go({ one: [...state.getAll('one'), node.id] }))),
-    fixes.length > 0 && [h('h3', 'Try a fix'), fixes.map(fixSwitch)],
-    !outcome && [links('Needs', node.needs, 'to'), links('Needed by', node.users, 'from')],
+      button('lose', lost === 0 ? 'Restore' : 'Simulate failure', () => (lost === 0 ? restore : lose)(node.id), { class: lost === 0 ? undefined : 'primary' }),
+      lost !== 0 && node.instances > (lost ?? 0) + 1 && button('one', 'Fail one instance', () => go({ one: [...state.getAll('one'), node.id] }))),
+    fixes.length > 0 && [h('h3', 'Try a fix'), fixes.map(one => fixSwitch(one, one.text))],
+    !outcome && [links('Dependencies', node.needs, 'to'), links('Callers', node.users, 'from')],
     target.findings?.some(f => f.node === node.id) && button('why', 'Show the evidence', () => go({ tab: 'findings', about: node.id }), { class: 'link why' }));
 }
 
@@ -123,18 +175,18 @@ function fallenParts() {
   return new Map([...touched].filter(part => part).map(part => [part, fateOf(part)]).filter(([, fate]) => fate).sort((a, b) => a[1][2] - b[1][2]));
 }
 
-const search = h('input', { type: 'search', placeholder: 'Find a part', 'aria-label': 'Find a part', 'data-key': 'find', input: () => go({ find: search.value }) });
+const search = h('input', { type: 'search', placeholder: 'Find a component', 'aria-label': 'Find a component', 'data-key': 'find', input: () => go({ find: search.value }) });
 
 function mapTab() {
   const view = state.get('view') ?? (innerWidth > 900 && fitsFlow(target) ? 'flow' : 'domains'), fallen = fallenParts();
   search.value = state.get('find') ?? '';
   return h('div.split',
     h('section.sheet.map', { 'aria-label': 'Map', keydown: onMapKey },
-      h('div.bar', h('div.choice', Object.entries({ flow: 'Who needs whom', domains: 'Where it runs' }).map(([name, label]) => button(name, label, () => go({ view: name, find: null }), { 'aria-pressed': view === name }))), search),
+      h('div.bar', h('div.choice', Object.entries({ flow: 'Dependencies', domains: 'Placement' }).map(([name, label]) => button(name, label, () => go({ view: name, find: null }), { 'aria-pressed': view === name }))), search),
       mapOf(view, fallen),
-      (losses.size > 0 || fix) && h('div.row.strip', [...losses].map(([id, count]) => button(undefined, `Bring back ${count ? `${count} of ` : ''}${target.nodes.get(id).name}`, () => restore(id))),
+      (losses.size > 0 || fix) && h('div.row.strip', [...losses].map(([id, count]) => button(undefined, `Restore ${count ? `${count} of ` : ''}${target.nodes.get(id).name}`, () => restore(id))),
         fix && button(undefined, `Undo the fix of ${target.nodes.get(fix.node)?.name ?? fix.id}`, () => go({ fix: null })), button('reset', 'Reset all', restoreAll, { class: 'link' })),
-      h('p.keys', 'On the map: arrows move, ', h('kbd', 'x'), ' makes it disappear, ', h('kbd', 'r'), ' brings it back. The address of this page holds what you see.')),
+      h('p.keys', 'On the map: arrows move, ', h('kbd', 'x'), ' simulates a failure, ', h('kbd', 'r'), ' restores. The URL stores the current view.')),
     h('div.stack.side', selection(), impact(fallen)));
 }
 
@@ -149,22 +201,23 @@ function onMapKey(event) {
 }
 
 const findingRow = (finding, isOpen) => h('details', { open: isOpen ? '' : undefined },
-  h('summary', mark(finding.level, finding.level), h('b', finding.name), h('span', finding.state && h('em', finding.state), finding.message)),
+  h('summary', mark(finding.level, finding.level), h('b', breakable(finding.name)), h('span', finding.state && h('em', finding.state), finding.message)),
   h('div.evidence',
     h('ol.chain', finding.chain.map(hop => h(hop.isInferred ? 'li.inferred' : 'li', h('small', `${hop.layer} · ${hop.at}${hop.isInferred ? ' · inferred' : ''}${hop.whose ? ` · ${hop.whose}` : ''}`), h('code', hop.text)))),
-    h('div', h('h3', 'What to do'), h('p', finding.fix), h('h3', `${finding.rule}, and why it has this level`), h('p.faint', finding.basis),
+    h('div', finding.services.length > 0 && [h('h3', finding.impactLabel), h('ul.plain', finding.services.map(service => h('li', breakable(service))))],
+      h('h3', 'Fix'), h('p', finding.fix), h('h3', `Severity of ${finding.rule}`), h('p.faint', finding.basis),
       h('h3', 'To accept it'), h('code', finding.accept),
-      target.nodes.has(finding.node) && h('div.row.actions.controls', button(undefined, 'Make it disappear', () => lose(finding.node), { class: 'primary' })))));
+      target.nodes.has(finding.node) && h('div.row.actions.controls', button(undefined, 'Simulate failure', () => lose(finding.node), { class: 'primary' })))));
 
 function findingsTab() {
   const about = state.get('about'), findings = target.findings.filter(f => !about || f.node === about);
-  return h('section.sheet', h('h2', about ? `Findings about ${findings[0]?.name ?? 'this part'}` : 'Findings, the most urgent first'),
-    target.findingCount > target.findings.length && h('p.faint', `The page holds the first ${target.findings.length} of ${target.findingCount}; the result in JSON has all.`),
+  return h('section.sheet', h('h2', about ? `Findings about ${findings[0]?.name ?? 'this component'}` : 'Findings, the most urgent first'),
+    target.findingCount > target.findings.length && h('p.faint', `The page holds the first ${target.findings.length} of ${target.findingCount}; the JSON result has all of them.`),
     findings.length ? pagedList('div', findings, f => findingRow(f, f === findings[0]), 30) : h('p', 'Nothing to list.'));
 }
 
-const fixesTab = () => h('section.sheet', h('h2', 'Fixes, the best first'), h('p.faint', 'Each was tried out on the model. Switch one on to see the same loss with it. Costs are relative, as in "spof advise".'),
-  target.fixes.length ? pagedList('ol.fixes', target.fixes, one => h('li', one.model ? fixSwitch(one) : h('b', one.text), h('p', one.effect), h('p.faint', one.caution)), 30) : h('p', 'None was tried out. Each finding names its own.'));
+const fixesTab = () => h('section.sheet', h('h2', 'Fixes, the most urgent first'), h('p.faint', 'Each fix was checked against the model. Turn one on to simulate the same failure with it. Costs are relative, as in "spof advise".'),
+  target.fixes.length ? pagedList('ol.fixes', target.fixes, one => h('li', one.model ? fixSwitch(one, fixTitle(one)) : h('b', fixTitle(one)), h('p', one.effect), h('p.faint', one.caution)), 30) : h('p', 'No fix was simulated. Each finding describes its own fix.'));
 
 const tablesOf = (tab, size) => target.tables[tab].map(one => table(one, size));
 
@@ -184,12 +237,19 @@ function renderHeader(tab) {
   byId('tabs').replaceChildren(...Object.entries(TABS).map(([name, label]) => link(name, 'tab', label, { 'aria-current': name === tab ? 'page' : undefined })));
 }
 
+function contentOf(tab) {
+  if (tab === 'services') return servicesTab();
+  if (tab === 'map') return mapTab();
+  if (!target.model) return '';
+  return { findings: findingsTab, fixes: fixesTab }[tab]?.() ?? h('div.stack', tablesOf(tab, 30));
+}
+
 function render() {
   const focused = document.activeElement, scrolled = document.querySelector('.scroll')?.scrollLeft;
   readState();
-  const tab = Object.hasOwn(TABS, state.get('tab')) ? state.get('tab') : 'map';
+  const tab = Object.hasOwn(TABS, state.get('tab')) ? state.get('tab') : ['view', 'part', 'gone', 'one', 'fix'].some(key => state.has(key)) ? 'map' : 'services';
   renderHeader(tab);
-  byId('content').replaceChildren(tab === 'map' ? mapTab() : !target.model ? '' : tab === 'findings' ? findingsTab() : tab === 'fixes' ? fixesTab() : h('div.stack', tablesOf(tab, 30)));
+  byId('content').replaceChildren(contentOf(tab));
   byId('said').textContent = outcome ? `Without ${[...losses.keys()].map(id => target.nodes.get(id).name).join(', ')}: ${verdict()}.` : '';
   if (scrolled) document.querySelector('.scroll')?.scrollTo(scrolled, 0);
   if (focused !== document.body) {
@@ -201,17 +261,20 @@ function render() {
 addEventListener('popstate', render);
 addEventListener('afterprint', render);
 addEventListener('beforeprint', () => byId('content').replaceChildren(h('div.stack',
-  h('section.sheet', h('h2', 'Where it runs'), mapOf('domains', fallenParts())), outcome && impact(fallenParts()),
+  serviceTable(Infinity),
+  h('section.sheet', h('h2', 'Placement'), mapOf('domains', fallenParts())), outcome && impact(fallenParts()),
   h('section.sheet', h('h2', 'Errors and warnings'), target.findings.filter(f => f.level !== 'note').map(f => findingRow(f, true))),
   ['load', 'budget', 'accepted', 'coverage'].map(tab => tablesOf(tab, Infinity)))));
+
+/** The details are unpacked after the first view is drawn. */
+const detailsLoaded = new Promise(resolve => setTimeout(resolve)).then(() => unpack('details')).then(all => all.forEach((details, i) => {
+  Object.assign(targets[i], details);
+  for (const [route, owner] of Object.entries(details.owners)) (targets[i].parts[owner].routes ??= []).push(route);
+}));
 
 render();
 document.body.offsetHeight; // The layout belongs to the first view.
 console.timeStamp('first view');
-await new Promise(resolve => setTimeout(resolve));
-(await unpack('details')).forEach((details, i) => {
-  Object.assign(targets[i], details);
-  for (const [route, owner] of Object.entries(details.owners)) (targets[i].parts[owner].routes ??= []).push(route);
-});
+await detailsLoaded;
 if (state.size > 0) render();
 document.body.dataset.ready = true;

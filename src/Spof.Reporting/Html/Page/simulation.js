@@ -74,14 +74,13 @@ class Simulation {
       return w < 0 ? { state: UP, round: 0 } : { state: STATE_OF_WALK[w], round: runs[mode][w].roundOf(component) };
     };
     const isOpen = model.unreached.some(id => losses.has(id)) ? () => true : this.#open(instances, possible, runs);
+    const statesOf = component => [READ, WRITE, START].map(mode => Math.max(fall(component, mode).state, isOpen(component) ? NOT_KNOWN : UP));
     return {
       instances,
       overloaded,
       touched: () => new Set([...instances.keys(), ...runs[READ].concat(runs[WRITE]).flatMap(run => run.fallen())]),
-      entryPoints: model.entryPoints.map((component, e) => {
-        const least = isOpen(e) ? NOT_KNOWN : UP;
-        return [READ, WRITE, START].map(mode => Math.max(fall(component, mode).state, least));
-      }),
+      statesOf,
+      entryPoints: model.entryPoints.map(statesOf),
       fallOf: component => [fall(component, READ), fall(component, WRITE)].sort((a, b) => b.state - a.state || a.round - b.round)[0],
     };
   }
@@ -123,20 +122,19 @@ class Simulation {
     }
   }
 
-  /** Whether an entry point would stop if each call that leads nobody knows where led to something that is down. */
+  /** Returns whether a component would be down if each unresolved address led to something that is down. */
   #open(instances, overloaded, runs) {
-    const { open, walks, entryPoints } = this.model, leading = new Set(), w = STATE_OF_WALK.indexOf(MAY_STOP);
+    const { open, walks } = this.model, w = STATE_OF_WALK.indexOf(MAY_STOP);
     const worst = [READ, WRITE].map(mode => {
       for (let run = runs[mode][w], known = 0; ;) {
         const ends = open.ends.map(components => components.filter(run.touches));
-        const calls = [...open.callers.keys()].filter(call => ends[open.kinds[call]].some(end => end !== open.callers[call]));
+        const calls = [...open.callers.keys()].filter(call => ends[open.kinds[call]].some(end => end !== open.programs[call]));
         if (calls.length === known) return run;
         known = calls.length;
-        calls.forEach(call => leading.add(call));
         run = this.#walk(walks[mode][w]).run(mode, instances, new Set([...overloaded, ...calls.map(call => open.callers[call])]));
       }
     });
-    const stops = (some, e) => some.some(run => run.roundOf(entryPoints[e]) >= 0);
-    return e => stops(worst, e) && !stops([runs[READ][w], runs[WRITE][w]], e) && open.ofEntryPoints[e].some(call => leading.has(call));
+    const isDown = (some, component) => some.some(run => run.roundOf(component) >= 0);
+    return component => isDown(worst, component) && !isDown([runs[READ][w], runs[WRITE][w]], component);
   }
 }

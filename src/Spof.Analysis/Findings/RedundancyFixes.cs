@@ -1,0 +1,89 @@
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>
+/// Describes how a component gets more instances, with every step that this needs. Without these steps, a second instance would
+/// raise new findings: state that it does not share, a zone that it does share, or an update that stops both.
+/// </summary>
+internal sealed class RedundancyFixes(TargetIndex index, ProcessState state)
+{
+    private readonly Lazy<Needs> _needs = new(() => new Needs(index));
+
+    /// <summary>Returns true for a cache that holds the only copy of its data.</summary>
+    public bool IsOnlyCopy(Component component) => _needs.Value.AreForOnlyCopy(index.IndexOf(component.Id));
+
+    /// <summary>Returns the kind of the smallest domain that would also hold a second instance; null when there is none.</summary>
+    public DomainKind? FindSharedDomain(Component component)
+    {
+        if (index.Target.RunsAs == TargetKind.Compose && IsPinned(component, DomainKind.Host))
+        {
+            return DomainKind.Host;
+        }
+
+        return IsPinned(component, DomainKind.Zone) ? DomainKind.Zone : null;
+    }
+
+    /// <summary>Returns the fix for a component that runs one instance.</summary>
+    public Remedy Describe(Component component) => AddSteps(component, component.InstanceFix ?? GetUsualFix(component));
+
+    /// <summary>Adds the steps that must precede and follow a fix that adds instances.</summary>
+    public Remedy AddSteps(Component component, Remedy fix)
+    {
+        var change = fix.Change;
+        if (GetFirstStep(component) is { } first)
+        {
+            change = $"{first}, then {Phrases.Uncapitalize(change)}";
+        }
+
+        var blockers = state.GetBlockers(component);
+        var list = blockers.Length > 1 ? $"The first step applies to {Phrases.List(blockers.Select(b => b.Name))}." : null;
+        string?[] cautions = [list, blockers.Any(b => !b.IsTimer) ? ProcessState.Caution : null, fix.Caution];
+        var caution = string.Join(' ', cautions.OfType<string>());
+        return new(string.Join(' ', GetLaterSteps(component, fix).Prepend(change)), caution.Length > 0 ? caution : null);
+    }
+
+    private static bool IsPinned(Component component, DomainKind kind) =>
+        component.Placements.Any(p => p.Kind == kind && p.Shares.Length == 1);
+
+    private Remedy GetUsualFix(Component component) =>
+        component switch
+        {
+            { Kind: ComponentKind.ThirdParty, StoreBehind: not null } => Fixes.ManagedStandby,
+            { Kind: ComponentKind.Cache } => IsOnlyCopy(component) ? Fixes.OnlyCopy : Fixes.Standby,
+            { Kind: ComponentKind.Workload, Instances: { Min: 1, Max: > 1 } } => Fixes.LowerBound,
+            { Kind: ComponentKind.Workload or ComponentKind.Gateway or ComponentKind.LoadBalancer }
+                when FindSharedDomain(component) == DomainKind.Zone => Fixes.ReplicasOverZones,
+            _ => Fixes.GetSingleInstanceFix(component.Kind),
+        };
+
+    private string? GetFirstStep(Component component) =>
+        component.LosesItsData() && component.InstanceFix is null
+            ? "Add a persistent volume"
+            : state.DescribeFirstStep(component);
+
+    private IEnumerable<string> GetLaterSteps(Component component, Remedy fix)
+    {
+        var domain = FindSharedDomain(component);
+        if (domain == DomainKind.Host)
+        {
+            yield return "Then move them to separate hosts with Kubernetes or Docker Swarm, because Compose uses one host.";
+        }
+        else if (component.Cloud?.ZoneFix is { } zones && (domain is not null || HasZoneCheck(component)))
+        {
+            yield return $"Then {Phrases.Uncapitalize(zones.Change)}";
+        }
+        else if (domain == DomainKind.Zone && fix != Fixes.ReplicasOverZones)
+        {
+            yield return "Then spread the instances over zones.";
+        }
+
+        if (component is { Update: UpdateStyle.AllAtOnce, UpdateAt: not null })
+        {
+            yield return "Then switch to a rolling update.";
+        }
+    }
+
+    private static bool HasZoneCheck(Component component) =>
+        component.Checks.Any(check => ResourceFindings.OfRedundancy.AsSpan(1).Contains(check.RuleId));
+}

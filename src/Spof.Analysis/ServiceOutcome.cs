@@ -1,0 +1,50 @@
+namespace Spof.Analysis;
+
+/// <summary>The state of a route after a failure, from best to worst.</summary>
+public enum RouteState
+{
+    /// <summary>The route does not depend on what failed.</summary>
+    Up,
+
+    /// <summary>The route responds from a fallback.</summary>
+    Degraded,
+
+    /// <summary>Running instances serve the route; whether a new instance starts depends on an unknown value.</summary>
+    MayNotRestart,
+
+    /// <summary>A call on the path of the route is unresolved and may lead to what failed.</summary>
+    Unknown,
+
+    /// <summary>Running instances serve the route, but a new instance does not start.</summary>
+    CannotRestart,
+
+    /// <summary>The route fails if an unknown value is unfavorable.</summary>
+    MayBeDown,
+
+    /// <summary>The route fails.</summary>
+    Down,
+}
+
+/// <summary>The state of one route after a failure.</summary>
+/// <param name="Route">The route.</param>
+/// <param name="State">Its state.</param>
+public sealed record RouteOutcome(ServiceRoute Route, RouteState State)
+{
+    /// <summary>The only affected mode, when reads or writes alone are affected; otherwise null.</summary>
+    public Mode? OnlyMode { get; init; }
+
+    /// <summary>The name of the service through which the failure arrives; null when the route depends on it directly.</summary>
+    public string? Through { get; init; }
+
+    /// <summary>For an uncertain state, what is unknown, such as "if webapp requires redis"; otherwise null.</summary>
+    public string? Condition { get; init; }
+}
+
+/// <summary>The state of a service after a failure.</summary>
+/// <param name="Service">The service.</param>
+/// <param name="Routes">One outcome for each route of the service, in the same order.</param>
+public sealed record ServiceOutcome(Service Service, ImmutableArray<RouteOutcome> Routes)
+{
+    /// <summary>The worst state of its routes.</summary>
+    public RouteState State => Routes.Max(route => route.State);
+}

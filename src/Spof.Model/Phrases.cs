@@ -1,0 +1,53 @@
+namespace Spof.Model;
+
+/// <summary>Builds the counts and lists of messages. A list that does not fit is counted; a name is never cut.</summary>
+public static class Phrases
+{
+    /// <summary>Returns a number with its noun, such as "1 route" or "3 routes".</summary>
+    public static string Count(int count, string singular, string plural) => count == 1 ? $"1 {singular}" : $"{count} {plural}";
+
+    /// <summary>Returns "a, b, c", or "a, b and 3 more" when there are more than <paramref name="most"/> names.</summary>
+    /// <param name="names">The names, the most important first.</param>
+    /// <param name="most">The number of names to show.</param>
+    /// <param name="total">The total number of names, when <paramref name="names"/> holds only the first ones.</param>
+    public static string List(IEnumerable<string> names, int most = 6, int total = 0)
+    {
+        var all = names as IReadOnlyCollection<string> ?? [.. names];
+        var shown = Math.Min(most, all.Count);
+        var hidden = Math.Max(total, all.Count) - shown;
+        var list = string.Join(", ", all.Take(shown));
+        return hidden == 0 ? list : $"{list} and {hidden} more";
+    }
+
+    /// <summary>Returns the most detailed form of a text that has at most <paramref name="maxLength"/> characters.</summary>
+    /// <param name="maxLength">The number of characters available.</param>
+    /// <param name="most">The largest number of list items to try.</param>
+    /// <param name="format">Builds the text with the given number of list items.</param>
+    /// <returns>The form with one item when no form fits.</returns>
+    public static string Fit(int maxLength, int most, Func<int, string> format)
+    {
+        for (var count = most; count > 1; count--)
+        {
+            var text = format(count);
+            if (text.Length <= maxLength)
+            {
+                return text;
+            }
+        }
+
+        return format(1);
+    }
+
+    /// <summary>Returns the text with its first letter in upper case.</summary>
+    public static string Capitalize(string text) => text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
+
+    /// <summary>Returns the text with its first letter in lower case, for a sentence that continues another.</summary>
+    public static string Uncapitalize(string text) => text.Length == 0 ? text : char.ToLowerInvariant(text[0]) + text[1..];
+
+    /// <summary>Returns the first sentence of the text, with its period.</summary>
+    public static string GetFirstSentence(string text)
+    {
+        var end = text.IndexOf(". ", StringComparison.Ordinal);
+        return end < 0 ? text : text[..(end + 1)];
+    }
+}

@@ -1,0 +1,237 @@
+namespace Spof.Model;
+
+/// <summary>Groups the components and entry points of a deployment target into services.</summary>
+internal sealed class ServiceBuilder
+{
+    private const int InternalTier = 2;
+    private const int ToolTier = 3;
+
+    private readonly DeploymentTarget _target;
+    private readonly Dictionary<string, Component> _components;
+    private readonly ILookup<string, Dependency> _dependencies;
+    private readonly ILookup<string?, Component> _parts;
+    private readonly ILookup<string, EntryPoint> _entryPointsByOwner;
+    private readonly ILookup<string, EntryPoint> _entryPointsByBackend;
+    private readonly HashSet<string> _gateways = new(StringComparer.Ordinal);
+
+    public ServiceBuilder(DeploymentTarget target, Dictionary<string, Component> components)
+    {
+        _target = target;
+        _components = components;
+        _dependencies = target.Dependencies.ToLookup(d => d.From, StringComparer.Ordinal);
+        _parts = target.Components.Where(c => c.PartOf is not null).ToLookup(c => c.PartOf);
+        EntryPoint[] entryPoints =
+        [
+            .. target.EntryPoints.Where(e => components.ContainsKey(e.ComponentId)).DistinctBy(e => e.Id),
+        ];
+        foreach (var entryPoint in entryPoints)
+        {
+            Owners[entryPoint.Id] = FindOwner(components[entryPoint.ComponentId]);
+        }
+
+        _entryPointsByOwner = entryPoints.ToLookup(e => Owners[e.Id].Owner, StringComparer.Ordinal);
+        _entryPointsByBackend = entryPoints.ToLookup(e => Owners[e.Id].Backend, StringComparer.Ordinal);
+    }
+
+    /// <summary>By entry point id: the service that receives its requests, and the one that handles them.</summary>
+    public Dictionary<string, (string Owner, string Backend)> Owners { get; } = new(StringComparer.Ordinal);
+
+    public ImmutableArray<Service> Build()
+    {
+        var required = FindRequiredComponents();
+        var called = FindCalledPrograms();
+        var services = _components.Values.Where(c => IsService(c, required)).Select(c => CreateService(c, called.Contains(c.Id)));
+        return
+        [
+            .. services
+                .OrderBy(s => s.Tier == ToolTier)
+                .ThenBy(s => s.Role)
+                .ThenBy(s => s.Tier)
+                .ThenByDescending(s => s.Routes.Length)
+                .ThenBy(s => s.Name, StringComparer.Ordinal)
+                .ThenBy(s => s.Id, StringComparer.Ordinal),
+        ];
+    }
+
+    private bool IsService(Component component, HashSet<string> required)
+    {
+        if (_entryPointsByOwner.Contains(component.Id) || !component.Projects.IsEmpty)
+        {
+            return true;
+        }
+
+        var isDeployed = component.CanFail && !component.Id.StartsWith("host:", StringComparison.Ordinal);
+        return component.Kind == ComponentKind.Workload && isDeployed && required.Contains(component.Id);
+    }
+
+    /// <summary>Follows a request through routes. The first proxy on its path owns it; without one, the backend does.</summary>
+    private (string Owner, string Backend) FindOwner(Component component)
+    {
+        string? gateway = null;
+        var visited = new HashSet<string>(StringComparer.Ordinal);
+        while (component is { Kind: ComponentKind.Route, PartOf: null } && visited.Add(component.Id))
+        {
+            gateway ??= component.ServedBy;
+            if (FindNextHop(component) is not { } next)
+            {
+                break;
+            }
+
+            component = next;
+        }
+
+        var backend = component.PartOf ?? component.ServedBy ?? component.Id;
+        if (gateway is null || !_components.ContainsKey(gateway))
+        {
+            return (backend, backend);
+        }
+
+        if (gateway != backend)
+        {
+            _gateways.Add(gateway);
+        }
+
+        return (gateway, backend);
+    }
+
+    /// <summary>Returns the only backend of a route; null when it has none or several.</summary>
+    private Component? FindNextHop(Component route)
+    {
+        Component[] targets =
+        [
+            .. _dependencies[route.Id]
+                .Where(d => d.Strength == Strength.Hard)
+                .SelectMany(d => d.Targets)
+                .Distinct()
+                .Select(_components.GetValueOrDefault)
+                .OfType<Component>()
+                .Where(c => (c.PartOf ?? c.Id) != route.ServedBy),
+        ];
+        if (targets.Length > 1)
+        {
+            // The route also requires the ingress controller or load balancer in front of it.
+            targets = Array.FindAll(targets, c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer));
+        }
+
+        return targets is [var only] && (only.Kind is ComponentKind.Route || !only.Kind.IsStore()) ? only : null;
+    }
+
+    private HashSet<string> FindRequiredComponents()
+    {
+        var required = _target.EntryPoints.Select(e => e.ComponentId).ToHashSet(StringComparer.Ordinal);
+        var pending = new Stack<string>(required);
+        while (pending.TryPop(out var id))
+        {
+            foreach (var target in _dependencies[id].Where(d => d.Strength != Strength.Soft).SelectMany(d => d.Targets))
+            {
+                if (required.Add(target))
+                {
+                    pending.Push(target);
+                }
+            }
+        }
+
+        return required;
+    }
+
+    /// <summary>Returns the programs that another program is known to call. A forwarded request is no such call.</summary>
+    private HashSet<string> FindCalledPrograms()
+    {
+        var calls =
+            from dependency in _target.Dependencies
+            where dependency.Strength == Strength.Hard && (dependency.Phase & Phase.Request) != 0
+            where _components.GetValueOrDefault(GetProgramId(dependency.From))?.Kind == ComponentKind.Workload
+            from callee in dependency.Targets.Select(GetProgramId)
+            where callee != GetProgramId(dependency.From)
+            select callee;
+        return calls.ToHashSet(StringComparer.Ordinal);
+    }
+
+    private string GetProgramId(string id) => _components.GetValueOrDefault(id)?.PartOf ?? id;
+
+    private Service CreateService(Component component, bool isCalled)
+    {
+        var routes = CreateRoutes(component);
+        EntryPoint[] entryPoints = [.. _entryPointsByOwner[component.Id], .. _entryPointsByBackend[component.Id]];
+        var tier = entryPoints.Select(e => e.Tier).DefaultIfEmpty(InternalTier).Min();
+        return new(component.Id, component.Name, GetRole(component, entryPoints, routes, isCalled), tier, routes);
+    }
+
+    private ServiceRole GetRole(Component component, EntryPoint[] entryPoints, ImmutableArray<ServiceRoute> routes, bool isCalled)
+    {
+        if (_gateways.Contains(component.Id))
+        {
+            return ServiceRole.Gateway;
+        }
+
+        if (entryPoints.Any(e => !e.IsBackground))
+        {
+            return isCalled ? ServiceRole.Backend : ServiceRole.Frontend;
+        }
+
+        var servesRequests =
+            isCalled || routes.Any(r => r.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod);
+        return entryPoints.Length > 0 && !servesRequests ? ServiceRole.Worker : ServiceRole.Internal;
+    }
+
+    private ImmutableArray<ServiceRoute> CreateRoutes(Component component)
+    {
+        var routes = new OrderedDictionary<(string Name, string? Backend), ServiceRoute>();
+        foreach (var part in _parts[component.Id].Prepend(component))
+        {
+            foreach (var route in part.Routes)
+            {
+                Add(new(route.Name, route.Kind, [part.Id]));
+            }
+        }
+
+        ServiceRoute[] declared = [.. routes.Values];
+        foreach (var route in _entryPointsByOwner[component.Id].SelectMany(e => GetRoutesOf(e, component, declared)))
+        {
+            Add(route);
+        }
+
+        if (routes.Count == 0)
+        {
+            return [new(component.Name, null, [component.Id])];
+        }
+
+        return [.. routes.Values.OrderBy(r => r.Kind == EntryKind.Other).ThenBy(r => r.Kind?.IsBackground() == true)];
+
+        void Add(ServiceRoute route)
+        {
+            var key = (route.Name, route.Backend);
+            routes[key] = routes.TryGetValue(key, out var known)
+                ? known with
+                {
+                    ComponentIds = [.. known.ComponentIds.Union(route.ComponentIds)],
+                }
+                : route;
+        }
+    }
+
+    /// <summary>Returns the routes of a service that an entry point stands for.</summary>
+    private IEnumerable<ServiceRoute> GetRoutesOf(EntryPoint entryPoint, Component service, ServiceRoute[] declared)
+    {
+        var backendId = Owners[entryPoint.Id].Backend;
+        var backend = backendId == service.Id ? null : _components.GetValueOrDefault(backendId)?.Name;
+        if (!entryPoint.Routes.IsEmpty)
+        {
+            return entryPoint.Routes.Select(name => new ServiceRoute(name, EntryKind.Route, [entryPoint.ComponentId], backend));
+        }
+
+        var isUnresolvedRoute = _components[entryPoint.ComponentId].ServedBy is not null && _gateways.Contains(service.Id);
+        if (backend is not null || declared.Length == 0 || isUnresolvedRoute)
+        {
+            var prefix = service.Name + " ";
+            var name = entryPoint.Name.StartsWith(prefix, StringComparison.Ordinal)
+                ? entryPoint.Name[prefix.Length..]
+                : entryPoint.Name;
+            return [new(name, null, [entryPoint.ComponentId], backend)];
+        }
+
+        var requests = Array.FindAll(declared, r => r.Kind?.IsBackground() != true);
+        var covered = requests.Length == 0 || entryPoint.IsBackground ? declared : requests;
+        return covered.Select(r => r with { ComponentIds = [entryPoint.ComponentId] });
+    }
+}

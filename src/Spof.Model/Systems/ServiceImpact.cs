@@ -1,0 +1,56 @@
+using System.Text.Json.Serialization;
+
+namespace Spof.Model;
+
+/// <summary>The part of one service that a finding or a change affects. Without routes and jobs, the whole service is affected.</summary>
+public sealed record ServiceImpact
+{
+    public required string ServiceId { get; init; }
+
+    public required string Name { get; init; }
+
+    /// <summary>The affected routes, if only a part of the service is affected.</summary>
+    public ImmutableArray<string> Routes { get; init; } = [];
+
+    /// <summary>The affected consumers and jobs, if only a part of the service is affected.</summary>
+    public ImmutableArray<string> Jobs { get; init; } = [];
+
+    /// <summary>For a gateway, the names of the services behind the affected routes; otherwise null.</summary>
+    public ImmutableArray<string>? Backends { get; init; }
+
+    /// <summary>True when all routes, consumers and jobs of the service are affected.</summary>
+    [JsonIgnore]
+    public bool IsWhole => Routes.IsEmpty && Jobs.IsEmpty;
+
+    /// <summary>
+    /// Returns several impacts in words. Two are described one by one, as in "webapp and 3 routes of basket-api". More are
+    /// summarized, as in "routes of webapp, catalog-api and 5 more".
+    /// </summary>
+    /// <param name="impacts">The impacts, the most important first.</param>
+    /// <param name="most">The number of services to name.</param>
+    public static string Describe(IReadOnlyList<ServiceImpact> impacts, int most)
+    {
+        if (impacts.Count <= Math.Min(most, 2))
+        {
+            return string.Join(" and ", impacts.Select(impact => impact.Describe()));
+        }
+
+        var names = Phrases.List(impacts.Select(impact => impact.Name), most);
+        if (impacts.All(impact => impact.IsWhole))
+        {
+            return names;
+        }
+
+        return impacts.Any(impact => !impact.Routes.IsEmpty) ? $"routes of {names}" : $"jobs of {names}";
+    }
+
+    /// <summary>Returns the impact in words: "webapp", "3 routes of webapp", "1 job of webapp" or "some routes of edge".</summary>
+    public string Describe() =>
+        this switch
+        {
+            { IsWhole: true } => Name,
+            { Backends: not null } => $"some routes of {Name}",
+            { Routes.IsEmpty: true } => $"{Phrases.Count(Jobs.Length, "job", "jobs")} of {Name}",
+            _ => $"{Phrases.Count(Routes.Length, "route", "routes")} of {Name}",
+        };
+}

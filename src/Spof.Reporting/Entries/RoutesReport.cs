@@ -1,0 +1,222 @@
+using System.Text.Json.Nodes;
+using Spof.Analysis;
+
+namespace Spof.Reporting;
+
+/// <summary>
+/// The answer of <c>spof routes</c>: for each service of the analyzed targets, the direct and indirect dependencies of its routes.
+/// Code that the graph does not contain (health checks, programs that nothing deploys) is listed with the calls that it makes.
+/// </summary>
+public sealed class RoutesReport
+{
+    private const int WidestRoute = 44;
+    private const string NoDependencies = "no remote dependencies";
+
+    private static readonly (string Answer, string Label)[] CallLabels =
+    [
+        ("hard", "calls"),
+        ("unknown", "may call"),
+        ("soft", "calls with a fallback:"),
+        ("start", "calls once:"),
+    ];
+
+    private readonly List<ResolvedService> _services = [];
+    private readonly ILookup<string, EntryRow> _calls;
+
+    /// <param name="system">The system.</param>
+    /// <param name="calls">The calls in the code of all programs.</param>
+    /// <param name="name">The only service or program to show; null for all.</param>
+    public RoutesReport(SystemModel system, ImmutableArray<EntryRow> calls, string? name)
+    {
+        var programs = system.Projects.DistinctBy(p => p.Id).ToDictionary(p => p.Id, p => p.AssemblyName, StringComparer.Ordinal);
+        foreach (var target in system.JudgedTargets)
+        {
+            var resolver = new DependencyResolver(target);
+            var projects = target
+                .Components.SelectMany(c => c.Projects.Where(programs.ContainsKey), (c, id) => (c.Id, Program: programs[id]))
+                .ToLookup(p => p.Id, p => p.Program);
+            foreach (var service in resolver.Services.Services.Where(s => projects[s.Id].Append(s.Name).Any(IsWanted)))
+            {
+                _services.Add(
+                    new(
+                        target.Id,
+                        service,
+                        [.. projects[service.Id]],
+                        [.. service.Routes.Select(route => resolver.Resolve(service, route))]
+                    )
+                );
+            }
+        }
+
+        var shown = _services.SelectMany(s => s.Programs).ToHashSet(StringComparer.Ordinal);
+        Calls = calls.RemoveAll(row => !IsWanted(row.Program) && !shown.Contains(row.Program));
+        _calls = Calls.ToLookup(row => row.Program, StringComparer.Ordinal);
+
+        bool IsWanted(string candidate) => name is null || candidate.Equals(name, StringComparison.OrdinalIgnoreCase);
+    }
+
+    /// <summary>The calls in the code of the programs that are shown.</summary>
+    public ImmutableArray<EntryRow> Calls { get; }
+
+    /// <summary>True when there is no service and no program to show.</summary>
+    public bool IsEmpty => _services.Count == 0 && Calls.IsEmpty;
+
+    public void WriteText(TextWriter output, Screen screen)
+    {
+        foreach (var service in _services)
+        {
+            var code = service
+                .Programs.Where(program => program != service.Service.Name)
+                .Prepend(ServiceSummaries.DescribeSize(service.Service));
+            output.WriteLine(
+                $"{screen.Bold(SafeText.MakeSafe(service.Service.Name))} ({SafeText.MakeSafe(string.Join(", ", code))})"
+            );
+            WriteRows(output, screen, [.. GetRouteRows(service), .. GetOtherRows(service)]);
+        }
+
+        var deployed = _services.SelectMany(s => s.Programs).ToHashSet(StringComparer.Ordinal);
+        foreach (var program in _calls.Where(program => !deployed.Contains(program.Key)))
+        {
+            output.WriteLine($"{screen.Bold(SafeText.MakeSafe(program.Key))} (not deployed by the analyzed target)");
+            WriteRows(output, screen, [.. program.GroupBy(row => row.Entry).Select(entry => (entry.Key, DescribeCalls(entry)))]);
+        }
+    }
+
+    /// <summary>Writes the services and the calls as JSON. <c>docs/commands.md</c> describes the members.</summary>
+    public void WriteJson(TextWriter output) =>
+        JsonReports.Write(
+            output,
+            new() { ["services"] = _services.ToJsonArray(ConvertService), ["entries"] = Calls.ToJsonArray(ConvertCall) }
+        );
+
+    private static void WriteRows(TextWriter output, Screen screen, (string Name, string[] Lines)[] rows)
+    {
+        var width = rows.Select(row => row.Name.Length)
+            .Where(length => length <= WidestRoute)
+            .DefaultIfEmpty(WidestRoute / 2)
+            .Max();
+        foreach (var (name, lines) in rows)
+        {
+            var indent = new string(' ', width + 4);
+            var head = $"  {SafeText.MakeSafe(name, 2000).PadRight(width)}  ";
+            if (head.Length > indent.Length)
+            {
+                output.WriteLine(head.TrimEnd());
+                head = indent;
+            }
+
+            foreach (var (position, line) in lines.Index())
+            {
+                output.WriteFilled(position == 0 ? head : indent, line, screen.Width);
+            }
+        }
+
+        output.WriteLine();
+    }
+
+    /// <summary>A gateway has one row for each service behind it. Startup dependencies are listed once.</summary>
+    private static IEnumerable<(string Name, string[] Lines)> GetRouteRows(ResolvedService service)
+    {
+        var routes = service.Service.Routes.Zip(service.Dependencies, (route, dependencies) =>
+            (Route: route, Dependencies: dependencies)
+        );
+        foreach (
+            var group in routes.GroupBy(r =>
+                (
+                    r.Route.Backend,
+                    Name: r.Route.Backend is null ? r.Route.Name : null,
+                    Key: string.Join('\n', DescribeDependencies(r.Dependencies))
+                )
+            )
+        )
+        {
+            var name = group.Key.Name ?? Phrases.Fit(WidestRoute, 2, most => Phrases.List(group.Select(r => r.Route.Name), most));
+            yield return (name == service.Service.Name ? "any request" : name, DescribeDependencies(group.First().Dependencies));
+        }
+
+        string[] startup =
+        [
+            .. service
+                .Dependencies.SelectMany(d => d)
+                .Where(d => d.Kind == DependencyKind.Startup)
+                .Select(d => d.Name)
+                .Distinct(),
+        ];
+        if (startup.Length > 0)
+        {
+            yield return ("at startup", [$"requires {string.Join(", ", startup)}"]);
+        }
+    }
+
+    private static string[] DescribeDependencies(ImmutableArray<RouteDependency> dependencies) =>
+        [
+            .. dependencies
+                .Where(d => d.Kind != DependencyKind.Startup)
+                .GroupBy(d => d.Kind, (kind, same) => $"{Words.Describe(kind)} {string.Join(", ", same.Select(d => d.Name))}")
+                .DefaultIfEmpty(NoDependencies),
+        ];
+
+    private IEnumerable<(string Name, string[] Lines)> GetOtherRows(ResolvedService service)
+    {
+        var routes = service.Service.Routes.Select(route => route.Name).ToHashSet(StringComparer.Ordinal);
+        return service
+            .Programs.SelectMany(program => _calls[program])
+            .Where(row => row.Kind != EntryKind.Startup && !routes.Contains(row.Entry))
+            .GroupBy(row => row.Entry)
+            .Select(entry => (entry.Key, DescribeCalls(entry)));
+    }
+
+    private static string[] DescribeCalls(IEnumerable<EntryRow> rows) =>
+        [
+            .. (
+                from label in CallLabels
+                let names = rows.Where(row => row.Answer == label.Answer)
+                    .Select(row => row.Dependency == EntryRow.Any ? $"anything ({row.Reason})" : row.Dependency)
+                    .Distinct()
+                    .ToArray()
+                where names.Length > 0
+                select $"{label.Label} {string.Join(", ", names)}"
+            ).DefaultIfEmpty("no remote calls"),
+        ];
+
+    private static JsonObject ConvertService(ResolvedService service) =>
+        new()
+        {
+            ["target"] = service.TargetId,
+            ["id"] = service.Service.Id,
+            ["name"] = service.Service.Name,
+            ["role"] = Words.Describe(service.Service.Role),
+            ["routes"] = service
+                .Service.Routes.Zip(service.Dependencies)
+                .ToJsonArray(route => new JsonObject
+                {
+                    ["name"] = route.First.Name,
+                    ["backend"] = route.First.Backend,
+                    ["dependencies"] = route.Second.ToJsonArray(d => new JsonObject
+                    {
+                        ["id"] = d.ComponentId,
+                        ["name"] = d.Name,
+                        ["kind"] = Words.Describe<DependencyKind>(d.Kind),
+                    }),
+                }),
+        };
+
+    private static JsonObject ConvertCall(EntryRow row) =>
+        new()
+        {
+            ["program"] = row.Program,
+            ["entry"] = row.Entry,
+            ["dependency"] = row.Dependency,
+            ["answer"] = row.Answer,
+            ["reason"] = row.Reason,
+            ["way"] = row.Way.ToJsonArray(at => $"{at.Path}:{at.Line}"),
+        };
+
+    /// <summary>A service with the names of its programs, and the dependencies of each of its routes.</summary>
+    private sealed record ResolvedService(
+        string TargetId,
+        Service Service,
+        string[] Programs,
+        ImmutableArray<RouteDependency>[] Dependencies
+    );
+}

@@ -1,0 +1,37 @@
+namespace Spof.Reporting;
+
+/// <summary>The first change of <c>spof advise</c>, with which every summary ends.</summary>
+/// <param name="NodeName">The name of the component or domain to change.</param>
+/// <param name="Advice">The change.</param>
+internal sealed record FirstFix(string NodeName, Advice Advice)
+{
+    /// <summary>Returns the first change; null when there is no advice or the scan is inconclusive.</summary>
+    public static FirstFix? Find(Assessment assessment)
+    {
+        if (assessment.Basis == AnswerBasis.TooLittle || assessment.FirstAdvice is not var (targetId, advice))
+        {
+            return null;
+        }
+
+        var nodes = NamedNode.AllInTarget(assessment.System.Targets.First(t => t.Id == targetId));
+        return new(nodes.FirstOrDefault(node => node.Id == advice.NodeId)?.Name ?? advice.NodeId, advice);
+    }
+
+    /// <summary>Returns a text such as "postgres. With a standby, 7 services survive its failure."</summary>
+    public override string ToString()
+    {
+        var means = Advice.Kind switch
+        {
+            FixKind.Replica => "With another instance",
+            FixKind.Standby => "With a standby",
+            FixKind.Quorum => "With three members",
+            FixKind.AutomaticFailover => "With automatic failover",
+            FixKind.Fallback => "With a fallback",
+            FixKind.SecondProvider => "With a second provider",
+            _ => "With its fix",
+        };
+        return EffectText.DescribeSurvivors(Advice) is { } survivors
+            ? $"{NodeName}. {means}, {survivors}."
+            : $"{NodeName}. {Remedy.GetAction(Advice.Text)}";
+    }
+}

@@ -1,0 +1,54 @@
+namespace Spof.Reporting;
+
+/// <summary>Describes the services that a finding affects.</summary>
+internal static class ImpactText
+{
+    /// <summary>Returns a list that describes each service, such as "webapp, 3 routes of identity-api and 5 more".</summary>
+    public static string List(IEnumerable<ServiceImpact> services, int most) =>
+        Phrases.List(services.Select(s => s.Describe()), most);
+
+    /// <summary>Returns one service with its affected routes, such as "webapp: GET /cart, GET /checkout".</summary>
+    public static string DescribeRoutes(ServiceImpact service, int most) =>
+        service switch
+        {
+            { Backends: [_, ..] backends } =>
+                $"{service.Name}: {(service.IsWhole ? "all" : "some")} routes to {Phrases.List(backends, most)}",
+            { IsWhole: true } => service.Name,
+            _ => $"{service.Name}: {Phrases.List([.. service.Routes, .. service.Jobs], most)}",
+        };
+
+    /// <summary>Returns what the failure does, such as "Takes down" or "Blocks the startup of".</summary>
+    public static string GetVerb(Finding finding) =>
+        finding switch
+        {
+            { IsAboutFailure: false } => "Affects",
+            { Verdict: Verdict.Possible } => "May take down",
+            { Modes: [Mode.Start] } => "Blocks the startup of",
+            { Modes: [Mode.Write] or [Mode.Write, Mode.Start] } => "Blocks the writes of",
+            _ => "Takes down",
+        };
+
+    /// <summary>Returns a sentence about the services other than the failed one; null when there are none.</summary>
+    public static string? Describe(Finding finding, int most)
+    {
+        if (finding.Services is [{ Backends: [_, ..] backends, IsWhole: true } gateway] && gateway.ServiceId == finding.NodeId)
+        {
+            return $"{GetVerb(finding)} its routes to {Phrases.List(backends, most)}.";
+        }
+
+        ServiceImpact[] others = [.. finding.Services.Where(s => s.ServiceId != finding.NodeId)];
+        return others.Length == 0 ? null : $"{GetVerb(finding)} {ServiceImpact.Describe(others, most)}.";
+    }
+
+    /// <summary>Returns a title that stands alone, such as "Single point of failure: orders-db takes down orders".</summary>
+    public static string GetTitle(Finding finding)
+    {
+        if (!finding.StopsAlone)
+        {
+            return SafeText.MakeSafe($"{RuleBook.Find(finding.RuleId)?.Title ?? finding.RuleId}: {finding.NodeName}");
+        }
+
+        var impact = Describe(finding, most: 2) is { } sentence ? " " + Phrases.Uncapitalize(sentence.TrimEnd('.')) : "";
+        return SafeText.MakeSafe($"Single point of failure: {finding.NodeName}{impact}");
+    }
+}

@@ -1,0 +1,232 @@
+using Spof.Analysis;
+
+namespace Spof.Reporting;
+
+/// <summary>Summarizes each service of a target: the dependencies that are not known to be redundant, and what is unknown.</summary>
+internal sealed class ServiceSummaries
+{
+    private readonly Assessment _assessment;
+    private readonly DeploymentTarget _target;
+    private readonly Dictionary<string, Component> _components;
+    private readonly ILookup<string, (Finding Finding, int Position)> _findingsByNode;
+    private readonly ILookup<string, Finding> _findingsByService;
+
+    public ServiceSummaries(Assessment assessment, DeploymentTarget target)
+    {
+        _assessment = assessment;
+        _target = target;
+        Resolver = new DependencyResolver(target);
+        _components = target.Components.DistinctBy(c => c.Id).ToDictionary(c => c.Id, StringComparer.Ordinal);
+        Finding[] failures =
+        [
+            .. assessment.Findings.Where(f => f.TargetId == target.Id && f is { IsAboutFailure: true, Nodes.IsEmpty: true }),
+        ];
+        _findingsByNode = failures
+            .Select((finding, position) => (finding, position))
+            .Where(f => !IsAboutDomain(f.finding))
+            .ToLookup(f => f.finding.NodeId, StringComparer.Ordinal);
+        _findingsByService = failures
+            .Where(f => f.Level > FindingLevel.None)
+            .SelectMany(f => f.Services, (finding, service) => (finding, service.ServiceId))
+            .ToLookup(f => f.ServiceId, f => f.finding, StringComparer.Ordinal);
+    }
+
+    public DependencyResolver Resolver { get; }
+
+    public ImmutableArray<Service> Services => Resolver.Services.Services;
+
+    /// <summary>Returns the size of a service in words: "9 routes", "1 job" or "gateway".</summary>
+    public static string DescribeSize(Service service)
+    {
+        var jobs = service.Routes.Count(route => route.Kind?.IsBackground() == true);
+        var routes = service.Routes.Count(route => route.Kind?.IsBackground() == false);
+        return (service.Role, routes, jobs) switch
+        {
+            (ServiceRole.Gateway, _, _) => "gateway",
+            (_, > 0, _) => Phrases.Count(routes, "route", "routes"),
+            (_, _, > 0) => Phrases.Count(jobs, "job", "jobs"),
+            (ServiceRole.Worker, _, _) => "worker",
+            _ => "service",
+        };
+    }
+
+    public ServiceSummary Summarize(Service service)
+    {
+        var routes = service.Routes.Select(route => (Route: route, Dependencies: Resolver.Resolve(service, route))).ToArray();
+        RouteDependency[] all = [.. routes.SelectMany(route => route.Dependencies).Distinct()];
+        var clauses = DescribeRequired(service, routes).ToList();
+        if (clauses.Count == 0 || service.Role == ServiceRole.Gateway)
+        {
+            clauses.InsertRange(0, DescribeOwnRisks(service));
+        }
+
+        var required = all.Where(d => d.Kind == DependencyKind.Required).Select(d => d.Name).ToHashSet(StringComparer.Ordinal);
+        AddClause(
+            clauses,
+            "at startup:",
+            GetNames(all.Where(d => d.Kind == DependencyKind.Startup && !required.Contains(d.Name)))
+        );
+        string[] unknowns = [.. FindUnknowns(service, all.Where(d => !required.Contains(d.Name)))];
+        if (clauses.Count == 0 && unknowns.Length == 0)
+        {
+            // This service may be the unknown caller of a component, so it gets no all-clear.
+            unknowns =
+            [
+                .. _target
+                    .Unreached.Where(id => id != service.Id)
+                    .Take(1)
+                    .Select(id => $"callers of {Resolver.Services.GetName(id)}"),
+            ];
+        }
+
+        var isRedundant = clauses.Count == 0 && unknowns.Length == 0;
+        AddClause(clauses, "unknown:", unknowns);
+        if (isRedundant)
+        {
+            clauses.Add(DescribeAllClear(service));
+        }
+
+        var isAtRisk = _findingsByService[service.Id].Any(f => f.Level >= FindingLevel.Warning);
+        var health = isRedundant ? ServiceHealth.Redundant : ServiceHealth.Unknown;
+        return new(service, DescribeSize(service), isAtRisk ? ServiceHealth.AtRisk : health, clauses);
+    }
+
+    private static bool IsAboutDomain(Finding finding) =>
+        finding.Class > FailureClass.ThirdParty || finding.NodeId.StartsWith("domain:", StringComparison.Ordinal);
+
+    private static void AddClause(List<SummaryClause> clauses, string label, string[] names)
+    {
+        if (names.Length > 0)
+        {
+            clauses.Add(new(label, names));
+        }
+    }
+
+    /// <summary>Returns what all routes require, then what only some routes require, then what only the jobs require.</summary>
+    private List<SummaryClause> DescribeRequired(
+        Service service,
+        (ServiceRoute Route, ImmutableArray<RouteDependency> Dependencies)[] routes
+    )
+    {
+        var clauses = new List<SummaryClause>();
+        if (service.Role == ServiceRole.Gateway)
+        {
+            var backends = service.Routes.Select(route => route.Backend).OfType<string>().Distinct().ToArray();
+            var isRedundant = !_findingsByService[service.Id].Any(f => f.Level >= FindingLevel.Warning || !IsAboutDomain(f));
+            AddClause(clauses, "routes to", isRedundant ? [] : backends);
+            return clauses;
+        }
+
+        var byKind = routes.ToLookup(
+            route => route.Route.Kind?.IsBackground() == true,
+            route => route.Dependencies.Where(d => d.Kind == DependencyKind.Required && IsPossibleSpof(d)).ToArray()
+        );
+        var servesRequests = byKind.Contains(false);
+        RouteDependency[][] main = [.. byKind[!servesRequests]];
+        var common = main.Skip(1).Aggregate(main[0].AsEnumerable(), (shared, next) => [.. shared.Intersect(next)]).ToArray();
+        AddClause(clauses, "requires", GetNames(common));
+
+        var partial = main.SelectMany(d => d.Except(common))
+            .CountBy(d => d)
+            .GroupBy(d => d.Value, d => d.Key)
+            .OrderByDescending(d => d.Key)
+            .ToArray();
+        var noun = servesRequests ? "route" : "job";
+        var subject = partial is [var only] ? Phrases.Count(only.Key, noun, noun + "s") : $"some {noun}s";
+        var verb = partial is [{ Key: 1 }] ? "requires" : "require";
+        AddClause(clauses, $"{subject} {(common.Length > 0 ? "also" : verb)}", [.. partial.SelectMany(GetNames).Distinct()]);
+
+        var onlyJobs = byKind[true].SelectMany(d => d).Except(main.SelectMany(d => d));
+        AddClause(clauses, clauses.Count > 0 ? "jobs also" : "jobs require", GetNames(onlyJobs));
+        return clauses;
+    }
+
+    /// <summary>Returns the risks that are no dependency: its own instances, the gateway in front of it, and its host or zone.</summary>
+    private List<SummaryClause> DescribeOwnRisks(Service service)
+    {
+        var clauses = new List<SummaryClause>();
+        var component = _components[service.Id];
+        if (_findingsByNode[service.Id].Select(f => f.Finding).FirstOrDefault(f => f.Verdict == Verdict.Certain) is { } own)
+        {
+            var risk = component.Instances.Min > 1 ? $"requires all {component.Instances.Min} instances" : "runs 1 instance";
+            clauses.Add(new(own.IsAccepted ? risk + " (accepted)" : risk, []));
+        }
+        else if (
+            component is { Instances.Min: 1, CanFail: true, Kind: not ComponentKind.Scheduler }
+            && service.Role != ServiceRole.Worker
+        )
+        {
+            clauses.Add(new("runs 1 instance", []));
+        }
+
+        var gateways = Services.Where(s =>
+            s.Role == ServiceRole.Gateway && _findingsByNode.Contains(s.Id) && s.Routes.Any(r => r.Backend == service.Name)
+        );
+        AddClause(clauses, "reached through", [.. gateways.Select(s => s.Name)]);
+        var domains = _findingsByService[service.Id]
+            .Where(f => f is { Verdict: Verdict.Certain, Class: FailureClass.Host or FailureClass.Zone });
+        AddClause(clauses, "depends on", [.. domains.Select(DescribeDomain).Distinct()]);
+        return clauses;
+    }
+
+    private IEnumerable<string> FindUnknowns(Service service, IEnumerable<RouteDependency> dependencies)
+    {
+        if (_components[service.Id] is { Instances.Min: null, CanFail: true })
+        {
+            yield return "replica count";
+        }
+
+        var possible = dependencies.Where(d =>
+            d.Kind == DependencyKind.Possible || (d.Kind == DependencyKind.Required && d.ComponentId is null)
+        );
+        foreach (var name in GetNames(possible))
+        {
+            yield return $"may need {name}";
+        }
+
+        var shared = _findingsByService[service.Id]
+            .Where(f => f is { Verdict: Verdict.Possible, Class: FailureClass.Host or FailureClass.Zone });
+        foreach (var name in shared.Select(f => f.NodeName).Distinct())
+        {
+            yield return $"placement of {name}";
+        }
+
+        if (_assessment.Basis != AnswerBasis.Deployment && _components[service.Id].Instances.Min is not null)
+        {
+            yield return "production deployment";
+        }
+    }
+
+    private SummaryClause DescribeAllClear(Service service)
+    {
+        var region = _findingsByService[service.Id]
+            .FirstOrDefault(f => f is { Verdict: Verdict.Certain, Class: FailureClass.Region });
+        return new(
+            region is null ? "no single point of failure" : $"no single point of failure within {DescribeDomain(region)}",
+            []
+        );
+    }
+
+    private string DescribeDomain(Finding finding)
+    {
+        var kind = Words.Describe(finding.Class!.Value);
+        return _components.ContainsKey(finding.NodeId) ? $"the {kind} of {finding.NodeName}" : $"{kind} {finding.NodeName}";
+    }
+
+    /// <summary>Returns true unless the dependency is known to survive the failure of one instance.</summary>
+    private bool IsPossibleSpof(RouteDependency dependency) =>
+        dependency.ComponentId is not { } id
+        || _findingsByNode.Contains(id)
+        || _components[id] is { Kind: ComponentKind.ThirdParty } or { CanFail: true, Instances.Min: null or 1 };
+
+    /// <summary>Returns the names of the dependencies that are not known to be redundant, in the order of their findings.</summary>
+    private string[] GetNames(IEnumerable<RouteDependency> dependencies) =>
+        [
+            .. dependencies
+                .Where(IsPossibleSpof)
+                .Select(d => (d.Name, Findings: _findingsByNode[d.ComponentId ?? ""]))
+                .OrderBy(d => d.Findings.Select(f => f.Position).FirstOrDefault(int.MaxValue))
+                .Select(d => d.Findings.Any(f => f.Finding.IsAccepted) ? $"{d.Name} (accepted)" : d.Name)
+                .Distinct(),
+        ];
+}

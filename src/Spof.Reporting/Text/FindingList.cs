@@ -1,0 +1,144 @@
+namespace Spof.Reporting;
+
+/// <summary>The errors and warnings on the first screen: what it is, where to change it, what it takes down, and the fix.</summary>
+internal sealed class FindingList
+{
+    private const string Indent = "    ";
+    private const int WidestName = 28;
+    private const int MostServices = 3;
+
+    private readonly Screen _screen;
+    private readonly IReadOnlyList<Finding> _findings;
+    private readonly TargetNames _targets;
+    private readonly ILookup<string, string?> _targetsByName;
+    private readonly Dictionary<(string? Target, string Id), Component> _components;
+
+    /// <param name="assessment">The result.</param>
+    /// <param name="findings">The findings to list, the most urgent first.</param>
+    /// <param name="screen">Where they are shown.</param>
+    public FindingList(Assessment assessment, IReadOnlyList<Finding> findings, Screen screen)
+    {
+        _screen = screen;
+        _findings = findings;
+        _targets = new TargetNames(assessment.System);
+        _targetsByName = findings.ToLookup(f => f.NodeName, f => f.TargetId, StringComparer.Ordinal);
+        _components = assessment
+            .System.JudgedTargets.SelectMany(t => t.Components, (t, c) => (Key: ((string?)t.Id, c.Id), Component: c))
+            .DistinctBy(c => c.Key)
+            .ToDictionary(c => c.Key, c => c.Component);
+    }
+
+    /// <summary>Returns the list in at most so many lines. A last line counts and names the findings that do not fit.</summary>
+    public List<string> Format(int mostLines)
+    {
+        var candidates = _findings.Take(mostLines / 2).ToArray();
+        var nameWidth = candidates.Select(f => GetName(f).Length).Where(length => length <= WidestName).DefaultIfEmpty().Max();
+        var kindWidth = candidates.Select(f => DescribeKind(f).Length).DefaultIfEmpty().Max();
+        var lines = new List<string>();
+        var count = 0;
+        foreach (var finding in candidates)
+        {
+            string[] block =
+            [
+                .. FormatTitle(finding, nameWidth, kindWidth),
+                .. WrappedText.Wrap(Indent, DescribeDetails(finding), _screen.Width),
+            ];
+            var footer = count + 1 < _findings.Count ? 1 : 0;
+            if (_screen.CountRows([.. lines, .. block]) + footer > mostLines)
+            {
+                break;
+            }
+
+            lines.AddRange(block);
+            count++;
+        }
+
+        if (count < _findings.Count)
+        {
+            lines.Add(FormatRest([.. _findings.Skip(count)]));
+        }
+
+        return lines;
+    }
+
+    /// <summary>A path is never shortened. It moves to a line of its own when it does not fit.</summary>
+    private string[] FormatTitle(Finding finding, int nameWidth, int kindWidth)
+    {
+        var mark = finding switch
+        {
+            { IsInBaseline: true } => _screen.Faint("="),
+            { Level: FindingLevel.Error } => _screen.Red("✖"),
+            _ => _screen.Yellow("!"),
+        };
+        var name = GetName(finding);
+        var kind = DescribeKind(finding);
+        var path = finding.Place is { } place ? SafeText.MakeSafe(place.At.ToString(), 2000) : "";
+        var padding = new string(' ', Math.Max(0, nameWidth - name.Length));
+        string[] middles = [$"{padding}  {kind.PadRight(kindWidth)}  ", $"  {kind}  ", "  "];
+        if (middles.FirstOrDefault(middle => 2 + name.Length + middle.Length + path.Length <= _screen.Width) is { } fitting)
+        {
+            return [$"{mark} {_screen.Bold(name)}{fitting}{_screen.Faint(path)}".TrimEnd()];
+        }
+
+        var title = $"{mark} {_screen.Bold(name)}" + (4 + name.Length + kind.Length <= _screen.Width ? $"  {kind}" : "");
+        return [title, (Indent.Length + path.Length <= _screen.Width ? Indent : "") + _screen.Faint(path)];
+    }
+
+    /// <summary>Returns the impact and the fix in the most detailed form that fits on one line, or else on two.</summary>
+    private string DescribeDetails(Finding finding)
+    {
+        if (!finding.IsAboutFailure)
+        {
+            return finding.Message;
+        }
+
+        var room = _screen.Width - Indent.Length;
+        string[] actions = [Remedy.GetAction(finding.Fix), Remedy.GetShortAction(finding.Fix)];
+        string[] forms =
+        [
+            .. Enumerable
+                .Range(1, MostServices)
+                .Reverse()
+                .SelectMany(most => actions.Select(action => Describe(finding, most, action))),
+        ];
+        return forms.FirstOrDefault(form => form.Length <= room)
+            ?? forms.FirstOrDefault(form => WrappedText.Wrap(Indent, form, _screen.Width).Count <= 2)
+            ?? forms[^1];
+    }
+
+    private static string Describe(Finding finding, int mostServices, string action) =>
+        $"{ImpactText.Describe(finding, mostServices)} Fix: {Phrases.Uncapitalize(action)}".TrimStart();
+
+    private string FormatRest(Finding[] rest)
+    {
+        string[] names =
+        [
+            .. rest.GroupBy(f => SafeText.MakeSafe(f.NodeName), StringComparer.Ordinal)
+                .Select(g => g.Count() == 1 ? g.Key : $"{g.Key} ({g.Count()})"),
+        ];
+        var head = $"  {rest.Length} more";
+        var line = Phrases.Fit(_screen.Width, Math.Min(names.Length, _screen.Width / 4), most =>
+            $"{head}: {Phrases.List(names, most)}"
+        );
+        return line.Length <= _screen.Width ? line : head;
+    }
+
+    private string GetName(Finding finding)
+    {
+        var name = SafeText.MakeSafe(finding.NodeName);
+        var isAmbiguous =
+            finding.TargetId is not null
+            && _targetsByName[finding.NodeName].Any(other => other is not null && other != finding.TargetId);
+        return isAmbiguous ? $"{name} in {_targets.NameOfTarget(finding.TargetId!)}" : name;
+    }
+
+    private string DescribeKind(Finding finding)
+    {
+        if (finding.IsAboutFailure && _components.GetValueOrDefault((finding.TargetId, finding.NodeId)) is { } component)
+        {
+            return SafeText.MakeSafe(Words.Describe(component));
+        }
+
+        return finding is { Class: { } failureClass, Nodes.IsEmpty: true } ? Words.Describe(failureClass) : finding.RuleId;
+    }
+}

@@ -1,0 +1,194 @@
+namespace Spof.Reporting;
+
+/// <summary>The first lines of a scan: the result, what was analyzed, and what is missing.</summary>
+internal sealed class ScanHeader(Assessment assessment, Screen screen, NextCommands commands)
+{
+    private const int MostNames = 4;
+
+    private readonly SystemModel _system = assessment.System;
+    private readonly DeploymentTarget[] _analyzed = [.. assessment.System.JudgedTargets];
+
+    /// <summary>Returns the headline, and the line that says what was analyzed.</summary>
+    /// <param name="serviceCount">The number of services in the analyzed targets.</param>
+    public List<string> FormatTitle(int serviceCount)
+    {
+        var headline = new Headline(assessment);
+        var levels = headline.Findings.IsEmpty ? "" : $" ({headline.DescribeLevels()})";
+        var lines = WrappedText.Wrap("", $"{_system.Name}: {headline}{levels}", screen.Width).ConvertAll(screen.Bold);
+
+        var coverage = _system.Coverage.Share is { } share ? $", coverage {Words.Known(share)}" : "";
+        var size = Phrases.Count(serviceCount, "service", "services") + coverage;
+        var details = _system.Coverage.Share < 1 || GetGaps().Length > 0 ? $"Details: {commands.Doctor()}" : null;
+        var sources = GetSources();
+        var joined = Phrases.Fit(screen.Width, 3, most => Describe(most) + (details is null ? "" : $". {details}"));
+        string?[] sentences = joined.Length <= screen.Width ? [joined] : [Phrases.Fit(screen.Width, 3, Describe), details];
+        lines.AddRange(sentences.OfType<string>().SelectMany(sentence => WrappedText.Wrap("", sentence, screen.Width)));
+        return lines;
+
+        string Describe(int most) => $"Analyzed: {Phrases.List(sources, most)}, {size}";
+    }
+
+    /// <summary>Returns what the result lacks, one sentence each and the most important first.</summary>
+    public string[] GetGaps() =>
+        [
+            .. DescribeRepositories(),
+            .. DescribeErrors(),
+            .. DescribeUnread(),
+            .. DescribeNotApplied(),
+            .. DescribeStandIns(),
+            .. DescribeUnresolved(),
+            .. DescribeUnreached(),
+        ];
+
+    /// <summary>Returns sentences about the targets and variants that were not analyzed.</summary>
+    public IEnumerable<string> DescribeAlternatives()
+    {
+        string[] others =
+        [
+            .. _system
+                .Targets.Where(t => t.Role != TargetRole.Judged)
+                .OrderByDescending(t => t.Components.Length)
+                .Select(t => t.Id),
+            .. _system.Variants.Select(v => v.Id),
+        ];
+        if (others.Length > 0)
+        {
+            yield return Phrases.Fit(screen.Width, 2, most => $"Also found: {Phrases.List(others, most)} (select with --target)");
+        }
+
+        if (_system.Variants.FirstOrDefault(v => !v.Differences.IsEmpty) is { Differences: [var first, .. var more] } variant)
+        {
+            var rest = more.IsEmpty ? "" : $"; {Phrases.Count(more.Length, "more workload differs", "more workloads differ")}";
+            yield return $"{first.Workload} has a replica count of {first.Instances} in {variant.Name} and {first.Judged} in {_analyzed[0].Variant ?? "the analyzed target"}{rest}";
+        }
+    }
+
+    private string[] GetSources()
+    {
+        if (!_system.Repositories.IsEmpty)
+        {
+            return [Phrases.Count(_system.Repositories.Length, "repository", "repositories")];
+        }
+
+        string[] sources = [.. _analyzed.Where(t => t.Kind != TargetKind.Code).Select(GetSource).Distinct()];
+        return sources.Length > 0 ? sources : [Phrases.Count(_system.Projects.Length, "project", "projects")];
+    }
+
+    /// <summary>Returns the manifest of a target, or the folder that holds its manifests, or else their format.</summary>
+    private static string GetSource(DeploymentTarget target)
+    {
+        string[] files =
+        [
+            .. target
+                .Components.SelectMany(c => c.Evidence)
+                .Where(e => e.Layer == EvidenceLayer.Manifest)
+                .Select(e => e.At.Path)
+                .Distinct(),
+        ];
+        var source = (files is [var only] ? only : GetCommonFolder(files)) switch
+        {
+            "" => target.Kind.ToString(),
+            "templates" => "Helm chart",
+            var folder when folder.EndsWith("/templates", StringComparison.Ordinal) => folder[..folder.LastIndexOf('/')],
+            var path => path,
+        };
+        return target.Variant is null ? source : $"{source} ({target.Variant})";
+    }
+
+    private static string GetCommonFolder(string[] files)
+    {
+        var common = files.Length == 0 ? [] : files[0].Split('/')[..^1];
+        foreach (var file in files)
+        {
+            common = [.. common.Zip(file.Split('/')).TakeWhile(p => p.First == p.Second).Select(p => p.First)];
+        }
+
+        return string.Join('/', common);
+    }
+
+    private string FitList(IReadOnlyCollection<string> names, Func<string, string> format) =>
+        Phrases.Fit(screen.Width, Math.Min(MostNames, names.Count), most => format(Phrases.List(names, most)));
+
+    private IEnumerable<string> DescribeRepositories()
+    {
+        string[] missing = [.. _system.Gaps.Where(g => g.Subject == GapSubject.Repository).Select(g => g.At.Path)];
+        if (missing.Length > 0)
+        {
+            yield return FitList(missing, list =>
+                $"Not read: {missing.Length} of {_system.Repositories.Length} repositories ({list})"
+            );
+        }
+    }
+
+    private IEnumerable<string> DescribeErrors() =>
+        DescribeFirst(
+            "Invalid input: ",
+            [.. _system.Gaps.Where(g => g is { IsError: true, Subject: not GapSubject.Repository })]
+        );
+
+    private IEnumerable<string> DescribeNotApplied() =>
+        DescribeFirst(
+            "Not read: ",
+            [
+                .. _system.Gaps.Where(g =>
+                    g is { Subject: GapSubject.Rendering or GapSubject.ScaleTarget, Kind: GapKind.Unread, Deploys: null }
+                ),
+            ]
+        );
+
+    private static IEnumerable<string> DescribeFirst(string label, Gap[] gaps) =>
+        gaps.Take(1)
+            .Select(first =>
+                $"{label}{first.At}: {first.Reason.TrimEnd('.')}" + (gaps.Length > 1 ? $" (and {gaps.Length - 1} more)" : "")
+            );
+
+    private IEnumerable<string> DescribeUnread()
+    {
+        var scope = _system.IsProductionRead ? "" : ", which deploys this system";
+        foreach (var format in _system.Gaps.Where(g => g.Deploys is not null).GroupBy(g => g.Deploys!))
+        {
+            var reason = format.Any(g => g.Subject == GapSubject.Rendering) ? "Incomplete" : "Not read";
+            yield return FitList([.. format.Select(g => g.At.Path).Distinct()], list =>
+                $"{reason}: {format.Key} in {list}{scope}"
+            );
+        }
+    }
+
+    private IEnumerable<string> DescribeStandIns()
+    {
+        foreach (var target in _analyzed.Where(t => t.StandsInFor is not null))
+        {
+            yield return $"{target.Id} shows the dependencies, but not the replica counts of production.";
+        }
+
+        string[] hosts = [.. _analyzed.Where(t => t is { IsUnpublished: true, StandsInFor: null }).Select(t => t.Id)];
+        if (hosts.Length > 0)
+        {
+            yield return $"No publisher or external endpoint was found for {Phrases.List(hosts, 2)}, so single instances are notes. Use --target to analyze it as production.";
+        }
+    }
+
+    private IEnumerable<string> DescribeUnresolved()
+    {
+        string[] addresses = [.. _analyzed.SelectMany(t => t.Unlinked).Where(u => !u.IsProject).Select(u => u.Text).Distinct()];
+        if (addresses.Length > 0)
+        {
+            yield return FitList(addresses, list =>
+                $"{Phrases.Count(addresses.Length, "unresolved address", "unresolved addresses")}: {list}"
+            );
+        }
+    }
+
+    private IEnumerable<string> DescribeUnreached()
+    {
+        if (Words.GetUnreachedNames(_analyzed) is [_, ..] names)
+        {
+            yield return FitList(names, list => $"No caller found for {list}");
+        }
+
+        if (_analyzed.Length > 0 && _analyzed.All(t => t.EntryPoints.IsEmpty))
+        {
+            yield return "No entry point was found. Add one under 'entryPoints' in spof.yml.";
+        }
+    }
+}

@@ -1,0 +1,102 @@
+namespace Spof.Reporting;
+
+/// <summary>The table of services in a terminal: name, size and dependencies.</summary>
+internal sealed class ServiceTable
+{
+    /// <summary>A longer name does not widen the column; its row is just not aligned.</summary>
+    private const int WidestName = 32;
+
+    private const int NarrowestText = 24;
+
+    private readonly Screen _screen;
+    private readonly NextCommands _commands;
+    private readonly (string Name, Lazy<ServiceSummary> Summary)[] _rows;
+
+    public ServiceTable(Assessment assessment, Screen screen, NextCommands commands)
+    {
+        _screen = screen;
+        _commands = commands;
+        var services = (
+            from target in assessment.System.JudgedTargets
+            let summaries = new ServiceSummaries(assessment, target)
+            from service in summaries.Services.Index()
+            select (Target: target.Id, Service: service.Item, Position: service.Index, Summaries: summaries)
+        ).ToArray();
+        var targets = new TargetNames(assessment.System);
+        var byName = services.ToLookup(s => s.Service.Name, s => s.Target, StringComparer.Ordinal);
+        var ordered = targets.AreSeveral
+            ? services.OrderBy(s => s.Service.Role).ThenBy(s => s.Position)
+            : services.AsEnumerable();
+        _rows =
+        [
+            .. ordered.Select(s =>
+                (
+                    SafeText.MakeSafe(
+                        byName[s.Service.Name].Any(other => other != s.Target)
+                            ? $"{s.Service.Name} in {targets.NameOfTarget(s.Target)}"
+                            : s.Service.Name
+                    ),
+                    new Lazy<ServiceSummary>(() => s.Summaries.Summarize(s.Service))
+                )
+            ),
+        ];
+    }
+
+    public int Count => _rows.Length;
+
+    /// <summary>Returns the table in at most so many lines. A last line counts the services that do not fit.</summary>
+    public List<string> Format(int mostLines)
+    {
+        var shown = _rows.Take(mostLines).ToArray();
+        var nameWidth = shown.Select(row => row.Name.Length).Where(length => length <= WidestName).DefaultIfEmpty().Max();
+        var sizeWidth = shown.Select(row => row.Summary.Value.Size.Length).DefaultIfEmpty().Max();
+        var lines = new List<string>();
+        var count = 0;
+        foreach (var (name, summary) in shown)
+        {
+            var row = FormatRow($"  {name.PadRight(nameWidth)}  {summary.Value.Size.PadRight(sizeWidth)}  ", summary.Value);
+            var footer = count + 1 < _rows.Length ? 1 : 0;
+            if (lines.Count + row.Count + footer > mostLines)
+            {
+                break;
+            }
+
+            lines.AddRange(row);
+            count++;
+        }
+
+        if (count < _rows.Length)
+        {
+            lines.Add(
+                SafeText.MakeSafe(
+                    $"  {Phrases.Count(_rows.Length - count, "more service", "more services")}: {_commands.Routes()}",
+                    2000
+                )
+            );
+        }
+
+        return lines;
+    }
+
+    private List<string> FormatRow(string head, ServiceSummary summary)
+    {
+        var room = _screen.Width - head.Length;
+        var text = SafeText.MakeSafe(summary.Format(room), 2000);
+        if (room >= NarrowestText && text.Length <= room)
+        {
+            return [head + Color(text, summary.Health)];
+        }
+
+        const string Indent = "      ";
+        var below = WrappedText.Wrap(Indent, summary.Format(_screen.Width - Indent.Length), _screen.Width);
+        return [head.TrimEnd(), .. below.Select(line => Color(line, summary.Health))];
+    }
+
+    private string Color(string text, ServiceHealth health) =>
+        health switch
+        {
+            ServiceHealth.Redundant => _screen.Green(text),
+            ServiceHealth.Unknown => _screen.Yellow(text),
+            _ => text,
+        };
+}
