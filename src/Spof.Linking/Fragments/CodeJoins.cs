@@ -118,7 +118,9 @@ internal sealed class CodeJoins
     {
         var (set, isPackage) = (AddressesOf(call, host), need.Kind == NameKind.Package);
         ImmutableArray<EndpointAddress> endpoints = set.Length > 0 ? [.. set.SelectMany(a => a.Endpoints)] : call.Endpoints;
-        var caller = graph.Find(host.NodeId + RouteGroups.AnyRoute)?.Id ?? host.NodeId;
+
+        // Groups of routes require the program, not the component for any route. Only one that holds the routes itself can be the caller.
+        var caller = graph.Find(host.NodeId + RouteGroups.AnyRoute) is { Routes.IsEmpty: false } all ? all.Id : host.NodeId;
         if (endpoints.IsEmpty)
         {
             // A client of a package that nobody gives an address is not in use.
@@ -137,6 +139,8 @@ internal sealed class CodeJoins
                     )
                     {
                         Kind = ComponentKinds.Meant(call.Technology),
+                        Technology = call.Technology,
+                        Key = call.Key,
                         IsSoft = call.Strength == Strength.Soft,
                     }
                 );

@@ -96,28 +96,17 @@ internal sealed class MergedGraph
             .SelectMany(f => f.Body.Checks)
             .DistinctBy(c => c.NodeId)
             .ToDictionary(c => c.NodeId, c => c.Checks, StringComparer.Ordinal);
+        var movedTo = FindMovedComponents().ToLookup(c => _moved[c.Id], StringComparer.Ordinal);
         foreach (var (_, target) in _targets)
         {
-            // A program comes before its parts.
-            foreach (var component in target.Components.Where(c => !OpenEnds.IsHost(c.Id)).OrderBy(c => c.PartOf is not null))
+            foreach (var component in GetOwnComponents(target).Where(c => !_moved.ContainsKey(c.Id) && _graph.Find(c.Id) is null))
             {
-                if (
-                    (component.PartOf is { } program ? _moved.GetValueOrDefault(program) : _code.RunnerOf(component)) is
-                    { } runner
-                )
+                var merged = AddMovedCode(component, movedTo[component.Id]) with
                 {
-                    _moved[component.Id] = runner;
-                }
-                else if (_graph.Find(component.Id) is null)
-                {
-                    _graph.AddComponent(
-                        _code.WithPrograms(
-                            _scales.Apply(
-                                checks.TryGetValue(component.Id, out var failed) ? component with { Checks = failed } : component
-                            )
-                        )
-                    );
-                }
+                    Checks = checks.GetValueOrDefault(component.Id, component.Checks),
+                    ServedBy = component.ServedBy is { } proxy ? _moved.GetValueOrDefault(proxy, proxy) : null,
+                };
+                _graph.AddComponent(_code.WithPrograms(_scales.Apply(merged)));
             }
 
             foreach (var domain in target.Domains)
@@ -126,6 +115,35 @@ internal sealed class MergedGraph
             }
         }
     }
+
+    /// <summary>Returns the components that are not external hosts. A program comes before its parts.</summary>
+    private static IEnumerable<Component> GetOwnComponents(DeploymentTarget target) =>
+        target.Components.Where(c => !OpenEnds.IsHost(c.Id)).OrderBy(c => c.PartOf is not null);
+
+    /// <summary>Records and returns the programs that another repository runs, and their groups of routes.</summary>
+    private List<Component> FindMovedComponents()
+    {
+        var moved = new List<Component>();
+        foreach (var component in _targets.SelectMany(t => GetOwnComponents(t.Target)))
+        {
+            var runner = component.PartOf is { } program ? _moved.GetValueOrDefault(program) : _code.RunnerOf(component);
+            if (runner is not null)
+            {
+                _moved[component.Id] = runner;
+                moved.Add(component);
+            }
+        }
+
+        return moved;
+    }
+
+    /// <summary>Gives a workload the routes and the in-process state of the programs of other repositories that it runs.</summary>
+    private static Component AddMovedCode(Component workload, IEnumerable<Component> moved) =>
+        workload with
+        {
+            Routes = [.. workload.Routes.Union(moved.SelectMany(c => c.Routes))],
+            ScaleOutBlockers = [.. workload.ScaleOutBlockers.Union(moved.SelectMany(c => c.ScaleOutBlockers))],
+        };
 
     private void AddEdges(string repository, DeploymentTarget target)
     {

@@ -50,7 +50,7 @@ public sealed class FailReport(
             s.Routes.Any(r => r.State is RouteState.Down or RouteState.CannotRestart or RouteState.Degraded)
         );
         var possible = result.Services.Count(s => s.State != RouteState.Up) - certain;
-        var failed = string.Join(", ", result.Lost.Select(id => DescribeFailed(id) + GetOwner(id)));
+        var failed = string.Join(", ", result.Lost.Select(id => $"{DescribeFailed(id)} {GetOwner(id).TrimStart()}".TrimEnd()));
         var all = Phrases.Count(result.Services.Length, "service", "services");
         return (certain, possible) switch
         {

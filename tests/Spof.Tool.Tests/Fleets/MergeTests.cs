@@ -14,6 +14,7 @@ public sealed class MergeTests
     private const string Till =
         """class Till(HttpClient http) { public Task<string> PayAsync() => http.GetStringAsync("pay"); }""";
     private const string Pay = """app.MapGet("/", (Till till) => till.PayAsync());""";
+    private const string Hours = """app.MapGet("/hours", () => 9);""";
 
     /// <summary>Two instances of a public program that calls one address.</summary>
     private static SmallSystem Desk(string address) =>
@@ -62,22 +63,19 @@ public sealed class MergeTests
         );
 
         Assert.Equal(1, code);
-        Assert.Matches(
-            @"GET /catalogue +survives the loss of any one part\n +webshop POST /checkout +stops without databases/ledger\n",
-            text.ReplaceLineEndings("\n")
-        );
+        Assert.Matches(@"\n +webshop +2 routes +1 route requires databases/ledger\r?\n", text);
+        var (_, failure, _) = await Shop.RunAsync("fail", "ledger", "--from", folder["org.json"]);
+        Assert.Contains("Without databases/ledger [databases, dba], 2 of 2 services", failure, StringComparison.Ordinal);
+        Assert.Matches(@"down +webshop +POST /checkout +through payments", failure);
+        Assert.Matches(@"up +webshop +GET /catalogue", failure);
         Assert.Matches(
             @"(?s)webshop/Program\.cs:6 .*\[webshop, @company/shop\].*payments/Program\.cs:12 .*\[payments, team-payments\].*databases/ledger\.yaml:8 .*\[databases, dba\]",
             text
         );
+
         Assert.Contains(
-            "Gone: databases/ledger  [databases, dba]",
-            (await Shop.RunAsync("fail", "ledger", "--from", folder["org.json"])).Out,
-            StringComparison.Ordinal
-        );
-        Assert.Contains(
-            "standby to 'databases/ledger'",
-            (await Shop.RunAsync("advise", "--from", folder["org.json"])).Out.Replace("with automatic failover ", ""),
+            "databases/ledger: Add a standby with automatic failover.",
+            (await Shop.RunAsync("advise", "--from", folder["org.json"])).Out,
             StringComparison.Ordinal
         );
         Assert.Contains(
@@ -251,7 +249,7 @@ public sealed class MergeTests
         var (_, text, _) = await Shop.RunAsync(["merge", .. await company.FragmentsAsync()]);
 
         Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
-        Assert.Equal(isNamed, text.Contains($"scales Deployment '{scaled}'", StringComparison.Ordinal));
+        Assert.Equal(isNamed, System.Text.RegularExpressions.Regex.IsMatch(text, $@"scales\s+Deployment\s+'{scaled}'"));
     }
 
     [Fact]
@@ -405,7 +403,28 @@ public sealed class MergeTests
     [InlineData("Acme.Other", "desk:")]
     public async Task Who_references_a_package_perhaps_needs_what_its_code_calls(string package, string stops)
     {
-        var library = new SmallSystem()
+        using var company = new Company()
+            .With("rates", CreateRatesLibrary())
+            .With(
+                "desk",
+                new SmallSystem().Program("Desk", "", """app.MapGet("/", () => 1);""", "", package + "@1.0.0").Deploy("desk", 2)
+            );
+
+        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+    }
+
+    [Fact]
+    public async Task Every_group_of_routes_may_need_what_a_package_calls()
+    {
+        using var company = new Company()
+            .With("rates", CreateRatesLibrary())
+            .With("desk", new SmallSystem().Program("Desk", Client, Pay + Hours, Till, "Acme.Rates@1.0.0").Deploy("desk", 2));
+
+        Assert.Equal("desk: api.stripe.com?\ndesk: api.stripe.com?, (Till)", Company.Stops(await company.MergeAsync()));
+    }
+
+    private static SmallSystem CreateRatesLibrary() =>
+        new SmallSystem()
             .File(
                 "Acme.Rates.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
@@ -414,15 +433,57 @@ public sealed class MergeTests
                 "Rates.cs",
                 """public static class Rates { static readonly HttpClient Http = new(); public static Task<string> NowAsync() => Http.GetStringAsync("https://api.stripe.com/v1"); }"""
             );
-        using var company = new Company()
-            .With("rates", library)
-            .With(
-                "desk",
-                new SmallSystem().Program("Desk", "", """app.MapGet("/", () => 1);""", "", package + "@1.0.0").Deploy("desk", 2)
-            );
 
-        Assert.Equal(stops, Company.Stops(await company.MergeAsync()));
+    [Theory]
+    [InlineData("")]
+    [InlineData("http://nowhere")]
+    public async Task An_unresolved_address_stays_with_the_route_that_uses_it(string address)
+    {
+        var desk = new SmallSystem()
+            .Program("Desk", Client, Pay + Hours, Till)
+            .Deploy("desk", 2, address.Length == 0 ? "" : Variable("Till", address));
+        using var company = new Company().With("shop", desk).With("pay", One("till"));
+
+        var merged = await company.MergeAsync();
+
+        var open = Assert.Single(merged.Targets[0].OpenCalls);
+        Assert.Equal(["GET /"], merged.System.Targets[0].EntryPoints.Single(e => e.Id == open.EntryPointId).Routes.ToArray());
+        Assert.Equal(["GET /", "GET /hours"], FindService(merged, "shop/desk").Routes.Select(r => r.Name));
     }
+
+    /// <summary>The merge replaces the groups of routes that used the address with the workload that runs the program.</summary>
+    [Fact]
+    public async Task A_program_that_another_repository_deploys_keeps_its_routes_and_its_unresolved_address()
+    {
+        using var company = new Company()
+            .With("code", new SmallSystem().Program("Desk", Client, Pay + Hours, Till))
+            .With("deploy", new SmallSystem().Deploy("desk", 2));
+
+        var merged = await company.MergeAsync();
+
+        Assert.Equal("deploy/desk: (Till)", Company.Stops(merged));
+        Assert.Equal(["GET /", "GET /hours"], FindService(merged, "deploy/desk").Routes.Select(r => r.Name));
+        Assert.Equal("Till", Assert.Single(merged.System.Targets[0].Unlinked).Key);
+    }
+
+    [Fact]
+    public async Task A_proxy_is_the_gateway_for_a_service_of_another_repository()
+    {
+        var edge = new SmallSystem()
+            .File("site.conf", "server { listen 80; location /pay { proxy_pass http://till.default.svc.cluster.local; } }")
+            .File(
+                "compose.yaml",
+                "services: { door: { image: nginx, ports: ['80:80'], volumes: ['./site.conf:/etc/nginx/conf.d/site.conf'] } }"
+            );
+        using var company = new Company().With("edge", edge).With("pay", One("till"));
+
+        var door = FindService(await company.MergeAsync(), "edge/door");
+
+        Assert.Equal((ServiceRole.Gateway, "pay/till"), (door.Role, Assert.Single(door.Routes).Backend));
+    }
+
+    private static Service FindService(Assessment merged, string name) =>
+        new ServiceMap(merged.System.Targets[0]).Services.Single(s => s.Name == name);
 
     [Theory]
     [InlineData("Paid", "rabbit", true)]
@@ -556,8 +617,8 @@ public sealed class MergeTests
         var (code, text, _) = await Shop.RunAsync(["merge", .. all, "--org", company.Folder["org.yml"]]);
 
         Assert.Equal(4, code);
-        Assert.Contains("2 of 3 repositories were not read: mail, pay.", text, StringComparison.Ordinal);
-        Assert.DoesNotContain("survives", text, StringComparison.Ordinal);
+        Assert.Contains("Not read: 2 of 3 repositories (mail, pay)", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
     }
 
     [Fact]
