@@ -121,11 +121,22 @@ internal sealed class FixCatalogue
     private Fix CreateSettingFix(Component component, Dependency dependency, Weakness cause)
     {
         var hasBackup = cause.Kind == WeaknessKind.NoFailover && dependency.Targets.Length == 1;
-        var remedy = cause.Fix with { Caution = cause.Fix.Caution ?? cause.Reason };
-        var fix = Create(FixKind.Setting, component, remedy, target =>
-            hasBackup ? ModelChanges.RunAtLeast(2, target, component.Id) : ModelChanges.ChangeSetting(target, component.Id)
-        );
-        return fix with { Id = Fix.IdOf(FixKind.Setting, _index.Components[_index.IndexOf(dependency.Targets[0])].Name) };
+        Component[] backends = [.. dependency.Targets.Select(id => _index.Components[_index.IndexOf(id)])];
+        var domain = cause.Kind == WeaknessKind.NoFailover ? _redundancy.FindSharedDomain(backends) : null;
+        var change = domain is { } kind ? $"{cause.Fix.Change} {RedundancyFixes.DescribeSeparation(kind)}" : cause.Fix.Change;
+        var fix = Create(FixKind.Setting, component, new(change, cause.Fix.Caution ?? cause.Reason), Apply);
+        return fix with { Id = Fix.IdOf(FixKind.Setting, backends[0].Name) };
+
+        DeploymentTarget Apply(DeploymentTarget target)
+        {
+            if (hasBackup)
+            {
+                return ModelChanges.CompleteRedundancy(ModelChanges.RunAtLeast(2, target, component.Id), component.Id, domain);
+            }
+
+            var changed = ModelChanges.ChangeSetting(target, component.Id);
+            return domain is { } shared ? ModelChanges.MoveToAnotherDomain(changed, shared, backends[^1].Id) : changed;
+        }
     }
 
     private IEnumerable<Fix> GetFixesForSeveralInstances(Component component)

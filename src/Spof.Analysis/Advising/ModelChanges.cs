@@ -135,6 +135,16 @@ internal static class ModelChanges
             Components = [.. target.Components.Select(c => components.Contains(c.Id) ? Spread(c, kind) : c)],
         };
 
+    /// <summary>Moves all instances of a component to a new domain of that kind.</summary>
+    public static DeploymentTarget MoveToAnotherDomain(DeploymentTarget target, DomainKind kind, string id)
+    {
+        var name = Names(kind).First();
+        var domain = new Domain(DomainId(kind, name), kind, name, null, []);
+        return ChangeComponent(target with { Domains = [.. target.Domains.UnionBy([domain], d => d.Id)] }, id, c =>
+            ReplacePlacement(c, new() { Kind = kind, Shares = [new(domain.Id, c.Instances.Min ?? 1)] })
+        );
+    }
+
     private static Component Spread(Component component, DomainKind kind)
     {
         var own = component.Placements.FirstOrDefault(p => p.Kind == kind)?.Shares is [var only, ..]
@@ -156,12 +166,19 @@ internal static class ModelChanges
                     .Where(s => s.Instances > 0),
             ],
         };
-        // A narrower placement in a named domain would still hold them together.
-        return component with
-        {
-            Placements = [.. component.Placements.Where(p => p.Kind > kind || (p.Kind < kind && p.Shares.IsEmpty)), placement],
-        };
+        return ReplacePlacement(component, placement);
     }
+
+    /// <summary>Also removes a narrower placement in a named domain, which would keep the instances where they are.</summary>
+    private static Component ReplacePlacement(Component component, Placement placement) =>
+        component with
+        {
+            Placements =
+            [
+                .. component.Placements.Where(p => p.Kind > placement.Kind || (p.Kind < placement.Kind && p.Shares.IsEmpty)),
+                placement,
+            ],
+        };
 
     private static IEnumerable<string> Names(DomainKind kind) =>
         [$"{Further} {kind.ToString().ToLowerInvariant()}", $"a third {kind.ToString().ToLowerInvariant()}"];

@@ -24,6 +24,22 @@ internal sealed class RedundancyFixes(TargetIndex index, ProcessState state)
         return IsPinned(component, DomainKind.Zone) ? DomainKind.Zone : null;
     }
 
+    /// <summary>Returns the kind of the smallest domain that holds all backends of a proxy; null when there is none.</summary>
+    public DomainKind? FindSharedDomain(IReadOnlyList<Component> backends)
+    {
+        var kind = FindSharedDomain(backends[0]);
+        var domains = backends.Select(c =>
+            c.Placements.FirstOrDefault(p => p.Kind == kind) is { Shares: [var only] } ? only.DomainId : null
+        );
+        return domains.Distinct().Count() == 1 ? kind : null;
+    }
+
+    /// <summary>Returns the step that takes the backends of a proxy out of the host or zone that they share.</summary>
+    public static string DescribeSeparation(DomainKind kind) =>
+        kind == DomainKind.Host
+            ? "Then move the backends to separate hosts with Kubernetes or Docker Swarm, because Compose uses one host."
+            : "Then spread the backends over zones.";
+
     /// <summary>Returns the fix for a component that runs one instance.</summary>
     public Remedy Describe(Component component) => AddSteps(component, component.InstanceFix ?? GetUsualFix(component));
 

@@ -37,6 +37,17 @@ public sealed class ProxyFailoverTests
         );
     }
 
+    [Fact]
+    public async Task Advice_for_backends_on_one_host_changes_the_proxy_and_then_separates_them()
+    {
+        var scan = await Behind("caddy", "/etc/caddy/Caddyfile", ":80 {\n reverse_proxy a:80 b:80\n}\n").ScanAsync();
+
+        Assert.Matches(
+            @"^Add 'health_uri'.*\. Then move the backends to separate hosts",
+            scan.Targets[0].Advice.Single(a => a.Kind == FixKind.Setting).Text
+        );
+    }
+
     [Theory]
     [InlineData("", Partly)]
     [InlineData("proxy_read_timeout 3s; proxy_next_upstream error timeout http_503;", Partly)]
