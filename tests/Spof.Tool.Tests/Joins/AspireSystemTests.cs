@@ -243,7 +243,7 @@ public sealed class AspireSystemTests
     [Fact]
     public async Task More_replicas_do_not_cure_the_one_machine_of_Compose() =>
         Assert.StartsWith(
-            "Run the system where several hosts",
+            "Run the system on several hosts",
             (
                 await Host(
                         """

@@ -122,12 +122,12 @@ public sealed class InstanceTests
     [InlineData("", true)]
     [InlineData("restart: 'no'", true)]
     [InlineData("restart: unless-stopped", false)]
-    public async Task An_only_instance_without_a_restart_policy_is_said_to_stay_away(string policy, bool stays)
+    public async Task The_finding_about_a_single_instance_names_a_missing_restart_policy(string policy, bool isMissing)
     {
         var found = await new SmallSystem()
             .File("compose.yaml", $"services:\n  desk: {{ image: acme/desk, ports: ['80:80'], {policy} }}")
             .FindingAsync("SPOF7001");
-        Assert.Equal(stays, found!.Message.Contains("Nothing starts it again", StringComparison.Ordinal));
+        Assert.Equal(isMissing, found!.Message.Contains("has no restart policy", StringComparison.Ordinal));
     }
 
     [Theory]

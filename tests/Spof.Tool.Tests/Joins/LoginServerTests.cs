@@ -25,7 +25,11 @@ public sealed class LoginServerTests
         var said = assessment.Findings.SingleOrDefault(f =>
             f.NodeName == "gate" && f.Chain.Any(e => e.Layer == EvidenceLayer.Code)
         );
-        Assert.Contains(reason ?? "nothing", said?.Message ?? "nothing", StringComparison.Ordinal);
+        Assert.Equal(reason is null, said is null);
+        if (said is not null)
+        {
+            Assert.Contains(said.Unknowns, u => u.Reason.Contains(reason!, StringComparison.Ordinal));
+        }
     }
 
     [Theory]

@@ -17,18 +17,18 @@ public sealed class WorkBesideRequestsTests
         """var channel = await (await new ConnectionFactory { HostName = "queue" }.CreateConnectionAsync()).CreateChannelAsync(); """;
 
     [Theory]
-    [InlineData(Bus, Ask, Consumer, "pg: desk 1; queue: desk consume Due 2")]
+    [InlineData(Bus, Ask, Consumer, "pg: desk 1; queue: desk (consume Due) 2")]
     [InlineData(
         "",
         "1",
         "class Due : Quartz.IJob { public async Task Execute(Quartz.IJobExecutionContext c) => " + Ask + "; }",
-        "pg: desk job Due 2"
+        "pg: desk (job Due) 2"
     )]
     [InlineData(
         Hosted,
         "1",
         Loop + Channel + """await channel.BasicConsumeAsync("due", true, null); } }""",
-        "queue: desk background Due 2"
+        "queue: desk (background Due) 2"
     )]
     [InlineData(Hosted, "1", Loop + Channel + """await channel.QueueDeclareAsync("due"); } }""", "")]
     public async Task Work_stops_with_what_it_needs_and_routes_with_what_they_need(
@@ -64,7 +64,7 @@ public sealed class WorkBesideRequestsTests
                 from entry in scan.System.Targets[0].EntryPoints
                 where finding.Stops.Contains(entry.Id)
                 orderby finding.NodeName
-                select $"{finding.NodeName}: {entry.Name} {entry.Tier}"
+                select $"{finding.NodeName}: {entry.Describe()} {entry.Tier}"
             )
         );
     }

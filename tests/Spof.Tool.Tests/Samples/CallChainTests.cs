@@ -105,7 +105,7 @@ public sealed class CallChainTests
 
         Assert.Equal(("SPOF7020", FindingLevel.Warning, "orders"), (finding.RuleId, finding.Level, finding.NodeName));
         Assert.Contains(
-            "can become 16 calls of it: 4 by 'storefront' × 4 by 'orders'.",
+            "(4 by 'storefront' × 4 by 'orders'). If 'inventory' fails, one request to 'storefront' can cause 16 calls to it.",
             finding.Message,
             StringComparison.Ordinal
         );
@@ -140,7 +140,7 @@ public sealed class CallChainTests
 
         Assert.Equal(("SPOF7021", "orders"), (finding.RuleId, finding.NodeName));
         Assert.StartsWith(
-            "'storefront' waits 5 s for 'orders', which may wait 8 s (4 attempts of 2 s) for 'orders-db'",
+            "'storefront' times out on 'orders' after 5 s, but 'orders' can wait 8 s (4 attempts of 2 s) for 'orders-db'",
             finding.Message,
             StringComparison.Ordinal
         );

@@ -73,11 +73,10 @@ public sealed class ChartTests : IDisposable
     }
 
     [Fact]
-    public async Task One_line_tells_how_a_variant_differs() =>
-        Assert.Contains(
-            "k8s@staging\nstaging runs 1 catalogue-db, what is judged 3; 1 more workload differs\n",
-            await ScanAsync(),
-            StringComparison.Ordinal
+    public async Task The_first_screen_says_how_a_variant_differs() =>
+        Assert.Matches(
+            @"Also found: k8s@staging .*\ncatalogue-db has a replica count of 1 in staging and 3 in the analyzed target; 1 more workload\s+differs",
+            await ScanAsync()
         );
 
     [Theory]
@@ -96,27 +95,20 @@ public sealed class ChartTests : IDisposable
     public async Task The_user_says_which_values_count(string options, string release, bool isSingle)
     {
         _folder.With("spof.yml", $"inputs: {{ manifests: {{ helm: [{release}] }} }}");
-        var text = await ScanAsync([
+        string[] arguments =
+        [
             .. options
                 .Split(' ', StringSplitOptions.RemoveEmptyEntries)
                 .Select(word => word.Contains('/') ? Path.Join(_folder.Root, word) : word),
-        ]);
+        ];
 
-        Assert.Equal(
-            isSingle,
-            text.Split('\n')
-                .Any(line =>
-                    line.Contains("stops without", StringComparison.Ordinal)
-                    && line.Contains("catalogue-db", StringComparison.Ordinal)
-                )
-        );
+        Assert.Equal(isSingle, await IsCatalogueDbSingleAsync(arguments));
     }
 
     [Fact]
     public async Task A_file_gives_a_value() =>
-        Assert.Matches(
-            "stops without.*catalogue-db",
-            await ScanAsync("--set-file", "catalogueDb.replicas=" + _folder.With("count.txt", "1")["count.txt"])
+        Assert.True(
+            await IsCatalogueDbSingleAsync("--set-file", "catalogueDb.replicas=" + _folder.With("count.txt", "1")["count.txt"])
         );
 
     [Fact]
@@ -204,6 +196,16 @@ public sealed class ChartTests : IDisposable
 
         Assert.Contains("orders-db", text, StringComparison.Ordinal);
         Assert.DoesNotContain("not-a-real", text, StringComparison.Ordinal);
+    }
+
+    private async Task<bool> IsCatalogueDbSingleAsync(params string[] options)
+    {
+        var json = await ScanAsync([.. options, "--format", "json"]);
+        return Model
+            .Json.SpofJson.Read(new MemoryStream(System.Text.Encoding.UTF8.GetBytes(json)))
+            .Findings.Any(f =>
+                f is { RuleId: "SPOF7001", NodeName: "catalogue-db", TargetRole: TargetRole.Judged, StopsAlone: true }
+            );
     }
 
     private async Task<string> ScanAsync(params string[] options)

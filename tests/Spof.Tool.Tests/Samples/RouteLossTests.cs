@@ -40,13 +40,16 @@ public sealed class RouteLossTests
         return Assert.Single((await shop.ScanAsync()).System.Targets);
     }
 
-    /// <summary>Names of the entry points that fail without a component, for certain.</summary>
+    private static string Describe(EntryPoint entryPoint) =>
+        $"{entryPoint.Name} {string.Join(", ", entryPoint.Routes)}".TrimEnd();
+
+    /// <summary>Names and routes of the entry points that fail without a component, for certain.</summary>
     private static string[] StoppedBy(DeploymentTarget target, string name)
     {
         var needs = target
             .Dependencies.Where(d => d.Strength == Strength.Hard && (d.Phase & Phase.Request) != 0)
             .ToLookup(d => d.From, d => d.Targets[0], StringComparer.Ordinal);
-        return [.. target.EntryPoints.Where(e => Reaches(e.ComponentId, [])).Select(e => e.Name).Order(StringComparer.Ordinal)];
+        return [.. target.EntryPoints.Where(e => Reaches(e.ComponentId, [])).Select(Describe).Order(StringComparer.Ordinal)];
 
         bool Reaches(string id, HashSet<string> seen) =>
             target.Components.Single(c => c.Id == id).Name == name || (seen.Add(id) && needs[id].Any(t => Reaches(t, seen)));
@@ -58,7 +61,7 @@ public sealed class RouteLossTests
         var target = await ScanAsync("app.MapPost(\"/order\", () => 1);");
         Assert.Equal(
             ["checkout GET /popular", "checkout GET /price/{id}, POST /order"],
-            target.EntryPoints.Select(e => e.Name).Order(StringComparer.Ordinal)
+            target.EntryPoints.Select(Describe).Order(StringComparer.Ordinal)
         );
         Assert.Equal(["checkout GET /popular"], StoppedBy(target, "ranks"));
         Assert.Equal(2, StoppedBy(target, "checkout").Length);

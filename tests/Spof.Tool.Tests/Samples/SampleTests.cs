@@ -43,11 +43,12 @@ public sealed class SampleTests
     }
 
     [Fact]
-    public async Task Many_routes_of_one_entry_point_are_told_by_the_shortest()
+    public async Task The_routes_of_a_service_are_counted_on_one_line()
     {
         var (_, screen, _) = await Commands.Shop.RunAsync("scan", Repository.Sample("ResilientShop"));
 
-        Assert.Contains("\n  home GET /carts/{id} +2 ", screen, StringComparison.Ordinal);
+        Assert.Matches(@"\n  storefront +6 routes +no single point of failure within region eu-west-1\r?\n", screen);
+        Assert.DoesNotContain("/carts", screen, StringComparison.Ordinal);
     }
 
     /// <summary>The storefront asks <c>GET /orders</c> alone, which needs the database and not the inventory.</summary>
@@ -60,7 +61,9 @@ public sealed class SampleTests
 
         Assert.Equal(
             isMissed,
-            answer.Split('\n').Any(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, "degraded", "home", ..])
+            answer
+                .Split('\n')
+                .Any(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is ["degraded", "storefront", ..])
         );
     }
 

@@ -112,7 +112,7 @@ public sealed class SystemChoiceTests : IDisposable
 
         var (code, output, _) = await Commands.Shop.RunAsync("scan", _folder.Root);
         Assert.Equal(0, code);
-        Assert.Contains("Not judged, unless --target names it: compose:tests", output, StringComparison.Ordinal);
+        Assert.Contains("Also found: compose:tests (select with --target)", output, StringComparison.Ordinal);
         Assert.Equal(3, (await Commands.Shop.RunAsync("fail", "stub", "--expect", "survive", "--path", _folder.Root)).Code);
         Assert.Equal(1, (await Commands.Shop.RunAsync("scan", _folder.Root, "--target", "compose:tests")).Code);
     }
