@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Spof.Analysis.Availability;
 
 /// <summary>A row of <c>availability-defaults.json</c> that is no availability: how often something happens in a year, or for how many seconds it lasts.</summary>
-/// <param name="What">What happens, or how it ends.</param>
+/// <param name="What">The failure, as a clause, or the recovery, as a noun phrase.</param>
 /// <param name="Expected">The number.</param>
 /// <param name="Lowest">Lower end of its range.</param>
 /// <param name="Highest">Upper end of its range.</param>
@@ -19,11 +19,11 @@ internal sealed record Outage(Measure Cause, Measure End, Figure Unavailability)
 {
     public FigureGrade Grade => Cause.Grade > End.Grade ? Cause.Grade : End.Grade;
 
-    /// <summary>Such as "its host is lost 0.56 times a year (…) and it is started on another host after 380 s (…)".</summary>
+    /// <summary>Such as "a host fails 0.56 times a year (…), and rescheduling to another host takes 380 s (…)".</summary>
     public string Source =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{Cause.What} {Cause.Expected} times a year ({Cause.Source}), and it is {End.What} after {End.Expected} s ({End.Source})"
+            $"{Cause.What} {Cause.Expected} times a year ({Cause.Source}), and {End.What} takes {End.Expected} s ({End.Source})"
         );
 }
 
@@ -37,7 +37,7 @@ internal sealed record InstanceFigure(Figure Process, Figure Host, DefaultFigure
         new(
             process.Unavailability,
             host.Unavailability,
-            DefaultFigure.FromOutages($"one instance: {process.End.What}; when its host is lost, {host.End.What}", process, host)
+            DefaultFigure.FromOutages($"one instance (process failure: {process.End.What}; host failure: {host.End.What})", process, host)
         );
 }
 

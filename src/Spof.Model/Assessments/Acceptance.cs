@@ -2,26 +2,26 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>Where an acceptance stands on the day of the scan.</summary>
+/// <summary>The state of an accepted risk on the day of the scan.</summary>
 public enum AcceptanceState
 {
-    /// <summary>It holds: the finding is known and does not trip the gate.</summary>
+    /// <summary>The acceptance is valid. The finding does not fail the gate.</summary>
     Accepted,
 
-    /// <summary>It ended a few days ago: the finding is back, as a warning at most.</summary>
+    /// <summary>The acceptance expired a few days ago. The finding is reported again, at most as a warning.</summary>
     Grace,
 
-    /// <summary>It ended: the finding is back.</summary>
+    /// <summary>The acceptance has expired. The finding is reported again.</summary>
     Expired,
 }
 
-/// <summary>Someone took the risk of a finding. Accepting does not make the system better.</summary>
-/// <param name="State">Where it stands on the day of the scan.</param>
-/// <param name="Owner">Who answers for it.</param>
-/// <param name="Reason">Why.</param>
-/// <param name="Until">Last day on which it holds.</param>
-/// <param name="Ticket">Where the repair is planned; null when not said.</param>
-/// <param name="At">Where it is written.</param>
+/// <summary>An accepted risk. It affects the gate, but not the analysis.</summary>
+/// <param name="State">The state on the day of the scan.</param>
+/// <param name="Owner">The person or team that is responsible for the risk.</param>
+/// <param name="Reason">The reason for accepting the risk.</param>
+/// <param name="Until">The expiry date: the last day on which the acceptance is valid.</param>
+/// <param name="Ticket">The ticket that tracks the fix; null if none is specified.</param>
+/// <param name="At">The location of the acceptance.</param>
 public sealed record Acceptance(
     AcceptanceState State,
     string Owner,
@@ -31,7 +31,7 @@ public sealed record Acceptance(
     SourcePosition At
 )
 {
-    /// <summary>True in its last two weeks.</summary>
+    /// <summary>True in the last two weeks before the acceptance expires.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool EndsSoon { get; init; }
 }

@@ -1,97 +1,105 @@
 namespace Spof.Model;
 
-/// <summary>Ways to cure a single point of failure.</summary>
+/// <summary>The ways to fix a single point of failure.</summary>
 public enum FixKind
 {
-    /// <summary>One more instance of something that holds no state of its own.</summary>
+    /// <summary>Add an instance of a stateless component.</summary>
     Replica,
 
-    /// <summary>A second copy of a store that takes over by itself.</summary>
+    /// <summary>Add a standby with automatic failover to a data store.</summary>
     Standby,
 
-    /// <summary>Three members, of which two are enough.</summary>
+    /// <summary>Run three members with a quorum of two.</summary>
     Quorum,
 
-    /// <summary>The standby that exists takes over without a person.</summary>
+    /// <summary>Enable automatic failover to the existing standby.</summary>
     AutomaticFailover,
 
-    /// <summary>Callers go on without it: a cached or reduced answer, a queue.</summary>
+    /// <summary>Add a fallback to the callers, such as a cached response or a queue.</summary>
     Fallback,
 
-    /// <summary>A second provider is asked when the first one is away.</summary>
+    /// <summary>Call a second provider when the first one is unavailable.</summary>
     SecondProvider,
 
-    /// <summary>Callers name all members of a cluster instead of one.</summary>
+    /// <summary>Configure the callers with all members of a cluster instead of one.</summary>
     WholeCluster,
 
-    /// <summary>Services start although it is away.</summary>
+    /// <summary>Let services start while the dependency is unavailable.</summary>
     StartWithout,
 
-    /// <summary>Instances run in several failure domains of a kind.</summary>
+    /// <summary>Spread the instances over several failure domains.</summary>
     Spread,
 
-    /// <summary>The setting of a proxy, a probe or a queue that makes it needed is changed.</summary>
+    /// <summary>Change the proxy, probe or queue setting that causes the dependency.</summary>
     Setting,
 }
 
-/// <summary>One change of the system, tried out on its model: what it cures, wins, costs and leaves.</summary>
+/// <summary>A recommended change, simulated on the model, with its benefit, cost and remaining risk.</summary>
 public sealed record Advice
 {
-    /// <summary>What <c>spof fail --with-fix</c> takes, such as <c>standby:orders-db</c>.</summary>
+    /// <summary>The value for <c>spof fail --with-fix</c>, such as <c>standby:orders-db</c>.</summary>
     public required string Id { get; init; }
 
     public required FixKind Kind { get; init; }
 
-    /// <summary>Id of the component or domain that is changed.</summary>
+    /// <summary>The id of the component or failure domain to change.</summary>
     public required string NodeId { get; init; }
 
     /// <summary>What to do with the component or domain. Several steps are given in their order.</summary>
     public required string Text { get; init; }
 
-    /// <summary>What to look at first, because the change has a price of its own.</summary>
+    /// <summary>The caveat to consider before the change.</summary>
     public required string Caution { get; init; }
 
-    /// <summary>Ids of the entry points that stop today when the changed node is lost and then go on, the most critical first.</summary>
+    /// <summary>
+    /// The ids of the entry points that survive the node's failure only after the change, the most critical first.
+    /// </summary>
     public ImmutableArray<string> Keeps { get; init; } = [];
 
     /// <summary>The services that are down today when the node fails, and that survive this failure after the change.</summary>
     public ImmutableArray<ServiceImpact> Services { get; init; } = [];
 
-    /// <summary>What the system is like with this change alone.</summary>
+    /// <summary>The effect of this change by itself.</summary>
     public required ChangeEffect Effect { get; init; }
 }
 
-/// <summary>The difference that one or several changes make.</summary>
+/// <summary>The effect of one or more changes.</summary>
 public sealed record ChangeEffect
 {
-    /// <summary>Ids of components, third parties and domains whose loss stops an entry point today and stops none any more.</summary>
+    /// <summary>
+    /// The ids of the components, third parties and failure domains that are no longer single points of failure.
+    /// </summary>
     public ImmutableArray<string> Removes { get; init; } = [];
 
     /// <summary>
-    /// Names of what now stops an entry point only together with the other, and did so alone before, such as the two instances of a component.
+    /// The double failures that replace single points of failure, such as both instances of a component. Each is a pair of
+    /// names.
     /// </summary>
     public ImmutableArray<ImmutableArray<string>> LeavesPairs { get; init; } = [];
 
-    /// <summary>Entry points that become more available, by reading and writing.</summary>
+    /// <summary>The entry points whose availability improves, for reads and for writes.</summary>
     public ImmutableArray<AvailabilityGain> Gains { get; init; } = [];
 
     /// <summary>
-    /// Minutes of downtime a year that the services save together, each by the entry point that saves most, and weighted by criticality: tier 0 counts four times, tier 3 once.
+    /// The weighted downtime that all services save, in minutes a year. Each service counts with the entry point that saves
+    /// most. The weight is 4 for tier 0 and falls to 1 for tier 3.
     /// </summary>
     public double Worth { get; init; }
 
-    /// <summary>Price, in the unit of the price list.</summary>
+    /// <summary>The cost, in the unit of the price list.</summary>
     public double Cost { get; init; }
 
-    /// <summary>What orders changes that cure as much; one that costs nothing counts as a hundredth of a unit.</summary>
+    /// <summary>
+    /// The saved downtime for each unit of cost, which ranks changes that fix equally much. A cost below 0.01 counts as 0.01.
+    /// </summary>
     public double WorthForCost => Worth / Math.Max(Cost, 0.01);
 }
 
-/// <param name="EntryPointId">The entry point.</param>
-/// <param name="Mode">Reading or writing.</param>
-/// <param name="FromPercent">Estimated availability today.</param>
-/// <param name="ToPercent">The same after the change.</param>
-/// <param name="IsStated">True when all figures behind today's estimate are the user's.</param>
+/// <param name="EntryPointId">The id of the entry point.</param>
+/// <param name="Mode">Reads or writes.</param>
+/// <param name="FromPercent">The estimated availability before the change, in percent.</param>
+/// <param name="ToPercent">The estimated availability after the change, in percent.</param>
+/// <param name="IsStated">True if the user specified all figures of the estimate before the change.</param>
 public sealed record AvailabilityGain(string EntryPointId, Mode Mode, double FromPercent, double ToPercent, bool IsStated = false)
 {
     /// <summary>Minutes in a year of 365 days.</summary>
@@ -104,9 +112,9 @@ public sealed record AdvicePlan
 {
     public required double Budget { get; init; }
 
-    /// <summary>Ids of the changes, in the order in which they were chosen.</summary>
+    /// <summary>The ids of the changes, in the order in which they were chosen.</summary>
     public ImmutableArray<string> Chosen { get; init; } = [];
 
-    /// <summary>What they do together.</summary>
+    /// <summary>The combined effect of the changes.</summary>
     public required ChangeEffect Effect { get; init; }
 }

@@ -2,37 +2,37 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>The answer: what stops when something is lost, and what to say about it.</summary>
+/// <summary>The result of an analysis: the system, the effect of each failure, and the findings.</summary>
 public sealed record Assessment
 {
-    /// <summary><see cref="LeastCoverage"/> where the user does not say.</summary>
+    /// <summary>The default value of <see cref="LeastCoverage"/>.</summary>
     public const double UsualLeastCoverage = 50;
 
     public required SystemModel System { get; init; }
 
     public ImmutableArray<TargetAssessment> Targets { get; init; } = [];
 
-    /// <summary>Ranked: the first one is the one to fix first.</summary>
+    /// <summary>The findings in order of rank. Fix the first one first.</summary>
     public ImmutableArray<Finding> Findings { get; init; } = [];
 
-    /// <summary>Those of the judged targets and of the code, without what is switched off.</summary>
+    /// <summary>The findings of the analyzed targets and of the code, except those that are turned off.</summary>
     public IEnumerable<Finding> JudgedFindings =>
         Findings.Where(f => f is { TargetRole: TargetRole.Judged, Level: > FindingLevel.None });
 
-    /// <summary>Of these, the ones whose risk nobody has taken.</summary>
+    /// <summary>The findings of <see cref="JudgedFindings"/> that are not accepted risks.</summary>
     public IEnumerable<Finding> OpenFindings => JudgedFindings.Where(f => !f.IsAccepted);
 
-    /// <summary>What differs from a baseline; null where none was given.</summary>
+    /// <summary>The changes compared with the baseline; null without a baseline.</summary>
     public SystemChanges? Changes { get; init; }
 
-    /// <summary>The change to make first, with its target: the first line of <c>spof advise</c>. Null where none is known.</summary>
+    /// <summary>The first change that <c>spof advise</c> lists, with its target; null if there is no advice.</summary>
     public (string TargetId, Advice Advice)? FirstAdvice =>
         Targets.FirstOrDefault(t => !t.Advice.IsEmpty) is { } target ? (target.TargetId, target.Advice[0]) : null;
 
-    /// <summary>How much of what decides the answer must be known for a verdict, in percent.</summary>
+    /// <summary>The minimum coverage, in percent. With less coverage, the result is inconclusive.</summary>
     public double LeastCoverage { get; init; } = UsualLeastCoverage;
 
-    /// <summary>What the answer rests on, and so what it may claim.</summary>
+    /// <summary>The kind of input that the result is based on, which limits its conclusions.</summary>
     [JsonIgnore]
     public AnswerBasis Basis
     {
@@ -52,13 +52,13 @@ public sealed record Assessment
 
 public enum AnswerBasis
 {
-    /// <summary>Enough is known of what deploys the system for a verdict on it.</summary>
+    /// <summary>The deployment was read with enough coverage for a conclusive result.</summary>
     Deployment,
 
-    /// <summary>Nothing was found that deploys the system: there is no verdict on it, only on its code.</summary>
+    /// <summary>No deployment was found. The result covers only the code.</summary>
     CodeAlone,
 
-    /// <summary>The system is deployed by something that was not, or hardly, understood: no verdict.</summary>
+    /// <summary>A deployment exists, but too little of it could be read. The result is inconclusive.</summary>
     TooLittle,
 }
 
@@ -68,32 +68,32 @@ public sealed record TargetAssessment
 
     public ImmutableArray<EntryPointAssessment> EntryPoints { get; init; } = [];
 
-    /// <summary>For each entry point that has some, the calls on its way of which nobody knows where they lead.</summary>
+    /// <summary>The unresolved calls of each entry point that has any.</summary>
     public ImmutableArray<OpenCalls> OpenCalls { get; init; } = [];
 
-    /// <summary>Whether what is left can carry the load; null where nothing says the load.</summary>
+    /// <summary>Whether the remaining instances can handle the load after a failure; null if no load is known.</summary>
     public CapacityAssessment? Capacity { get; init; }
 
-    /// <summary>One for each entry point: how calls multiply and how long they may wait.</summary>
+    /// <summary>The retries and timeouts on the call paths of each entry point.</summary>
     public ImmutableArray<RequestAssessment> Requests { get; init; } = [];
 
-    /// <summary>What stops with each failure domain, third party and shared part, by cause.</summary>
+    /// <summary>The blast radius of each failure domain, third party and shared resource, by cause.</summary>
     public ImmutableArray<JointLoss> JointLosses { get; init; } = [];
 
-    /// <summary>What could be changed, in the order in which to do it; only of a judged target.</summary>
+    /// <summary>The recommended changes, in order of priority. Only analyzed targets have advice.</summary>
     public ImmutableArray<Advice> Advice { get; init; } = [];
 
-    /// <summary>Estimated availability; null when it was not asked for.</summary>
+    /// <summary>The estimated availability; null if it was not requested.</summary>
     public AvailabilityAssessment? Availability { get; init; }
 
-    /// <summary>Cut sets of more than two losses; empty unless they were asked for.</summary>
+    /// <summary>The cut sets of more than two failures; empty unless they were requested.</summary>
     public ImmutableArray<HigherOrderCutSets> HigherOrders { get; init; } = [];
 
-    /// <summary>What is not answered, because it would take too long or cannot be computed.</summary>
+    /// <summary>The parts of the result that are omitted because they take too long or cannot be computed.</summary>
     public ImmutableArray<LeftOut> LeftOut { get; init; } = [];
 }
 
-/// <summary>Which function of an entry point is asked about.</summary>
+/// <summary>The operation of an entry point that is analyzed.</summary>
 public enum Mode
 {
     /// <summary>Serving requests that only read.</summary>
@@ -102,7 +102,7 @@ public enum Mode
     /// <summary>Serving requests that write.</summary>
     Write,
 
-    /// <summary>Starting up from nothing.</summary>
+    /// <summary>Starting a new instance.</summary>
     Start,
 }
 
@@ -112,11 +112,11 @@ public sealed record EntryPointAssessment
 
     public required Mode Mode { get; init; }
 
-    /// <summary>Minimal cut sets up to the asked order, smallest first.</summary>
+    /// <summary>The minimal cut sets up to the requested order, smallest first.</summary>
     public ImmutableArray<CutSet> CutSets { get; init; } = [];
 }
 
-/// <summary>Failure classes, asked apart because their remedies differ.</summary>
+/// <summary>The kind of a failure. Each kind is analyzed separately because it needs a different fix.</summary>
 public enum FailureClass
 {
     Instance,
@@ -129,25 +129,25 @@ public enum FailureClass
 
 public enum Verdict
 {
-    /// <summary>Down also when everything unknown is read favourably.</summary>
+    /// <summary>The entry point is down even with the best case for every unknown value.</summary>
     Certain,
 
-    /// <summary>Down only when unknowns are read unfavourably.</summary>
+    /// <summary>The entry point is down only with the worst case for an unknown value.</summary>
     Possible,
 }
 
-/// <summary>Something that can be lost.</summary>
-/// <param name="Class">Failure class.</param>
-/// <param name="NodeId">Id of the component or domain.</param>
-/// <param name="Count">How many of the component's interchangeable instances are lost in this event set.</param>
-/// <param name="Role">"primary" where only the primary instance is meant; else null.</param>
+/// <summary>The failure of a component or a failure domain.</summary>
+/// <param name="Class">The kind of the failure.</param>
+/// <param name="NodeId">The id of the component or failure domain.</param>
+/// <param name="Count">The number of the component's instances that fail.</param>
+/// <param name="Role">"primary" if only the primary instance fails; otherwise null.</param>
 public sealed record FailureEvent(FailureClass Class, string NodeId, int Count = 1, string? Role = null);
 
-/// <summary>A smallest set of losses that together stop an entry point.</summary>
-/// <param name="Events">Sorted by class and node.</param>
-/// <param name="Verdict">Certain, or possible because of something unknown.</param>
-/// <param name="Witness">Component ids from a lost one up to the entry point: the way the failure travels.</param>
-/// <param name="Unknowns">For a possible set: what would have to be known.</param>
+/// <summary>A minimal set of failures that together take down an entry point.</summary>
+/// <param name="Events">The failures, sorted by class and node id.</param>
+/// <param name="Verdict">Whether the outage is certain or depends on an unknown value.</param>
+/// <param name="Witness">The path of the failure: component ids from a failed component to the entry point.</param>
+/// <param name="Unknowns">The unknown values that a possible cut set depends on.</param>
 public sealed record CutSet(
     ImmutableArray<FailureEvent> Events,
     Verdict Verdict,
@@ -155,7 +155,7 @@ public sealed record CutSet(
     ImmutableArray<Unknown> Unknowns
 )
 {
-    /// <summary>Number of losses.</summary>
+    /// <summary>The number of failures.</summary>
     public int Order
     {
         get
@@ -179,7 +179,7 @@ public enum FindingLevel
     Error,
 }
 
-/// <summary>One thing to tell: what is wrong, why it can stop the system, how to fix it.</summary>
+/// <summary>A reported problem, with its impact and its fix.</summary>
 public sealed record Finding
 {
     /// <summary>The largest number of characters in a <see cref="Message"/>. Lists belong in the other members.</summary>
@@ -189,52 +189,53 @@ public sealed record Finding
 
     public required FindingLevel Level { get; init; }
 
-    /// <summary>What decided the level, in words; null where an earlier version did not say it.</summary>
+    /// <summary>The reason for the severity; null in results of earlier versions.</summary>
     public string? LevelReason { get; init; }
 
     /// <summary>The problem, its consequence and the action, in at most <see cref="MaxMessageLength"/> characters.</summary>
     public required string Message { get; init; }
 
-    /// <summary>Logical id of the node it is about.</summary>
+    /// <summary>The logical id of the component or failure domain that the finding is about.</summary>
     public required string NodeId { get; init; }
 
     public required string NodeName { get; init; }
 
-    /// <summary>Target that it was found in; null for a finding of the code alone.</summary>
+    /// <summary>The id of the deployment target; null for a finding that is based only on the code.</summary>
     public string? TargetId { get; init; }
 
     public TargetRole TargetRole { get; init; }
 
     public FailureClass? Class { get; init; }
 
-    /// <summary>Modes that stop, in order.</summary>
+    /// <summary>The operations that fail, sorted.</summary>
     public ImmutableArray<Mode> Modes { get; init; } = [];
 
-    /// <summary>All nodes of a pair; empty for a single node.</summary>
+    /// <summary>The ids of both nodes of a double failure; empty for a single failure.</summary>
     public ImmutableArray<string> Nodes { get; init; } = [];
 
-    /// <summary>Ids of the entry points that stop, in order.</summary>
+    /// <summary>The ids of the entry points that are down, sorted.</summary>
     public ImmutableArray<string> Stops { get; init; } = [];
 
     /// <summary>The services that the finding takes down or affects, including those that only other services call.</summary>
     public ImmutableArray<ServiceImpact> Services { get; init; } = [];
 
-    /// <summary>Ids of the first entry points of the same target that do not stop; of a large system not all of them.</summary>
+    /// <summary>The ids of the entry points of the same target that stay up. The list is truncated for a large system.</summary>
     public ImmutableArray<string> Survives { get; init; } = [];
 
-    /// <summary>How many entry points do not stop.</summary>
+    /// <summary>The number of entry points that stay up.</summary>
     public int SurvivesCount { get; init; }
 
     /// <summary>
-    /// Ids of the first entry points of the same target of which nobody can say: they may need it, or a call on their way leads to an address that is
-    /// not known. Where none certainly stops, those that may are in <see cref="Stops"/>.
+    /// The ids of the entry points whose state is unknown, because they may need the component or have an unresolved call. The
+    /// list is truncated for a large system. If no entry point is certainly down, those that may be down are in
+    /// <see cref="Stops"/>.
     /// </summary>
     public ImmutableArray<string> NotKnown { get; init; } = [];
 
-    /// <summary>code → config → manifest.</summary>
+    /// <summary>The evidence, in the order code, configuration, manifest.</summary>
     public ImmutableArray<Evidence> Chain { get; init; } = [];
 
-    /// <summary>Component ids from the lost one up to an entry point.</summary>
+    /// <summary>The path of the failure: component ids from the failed component to an entry point.</summary>
     public ImmutableArray<string> Witness { get; init; } = [];
 
     public required Confidence Confidence { get; init; }
@@ -245,25 +246,35 @@ public sealed record Finding
     public required string Fix { get; init; }
 
     /// <summary>
-    /// Id of the <see cref="Advice"/> of the target that removes this and is worth most for its price; null where no change was tried out.
+    /// The id of the target's <see cref="Advice"/> that resolves the finding with the best benefit for its cost; null if there
+    /// is none.
     /// </summary>
     public string? Advice { get; init; }
 
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 
-    /// <summary>First 16 hex digits of SHA-256 over rule id, logical node id and discriminator; no line, count or path.</summary>
+    /// <summary>
+    /// The first 16 hex digits of a SHA-256 hash of the rule id, the logical node id and a discriminator. It does not depend on
+    /// lines, counts or paths.
+    /// </summary>
     public required string Fingerprint { get; init; }
 
-    /// <summary>Who took the risk; null when nobody did.</summary>
+    /// <summary>The acceptance of the risk; null if there is none.</summary>
     public Acceptance? Acceptance { get; init; }
 
-    /// <summary>What the code itself says about taking the risk; null when it says nothing.</summary>
+    /// <summary>The acceptance as it is written in the code or a manifest; null if there is none.</summary>
     public StatedAcceptance? Stated { get; init; }
 
-    /// <summary>Where another scanner is told to pass over the same; null where none is. That names no owner and no end, so it accepts nothing here.</summary>
+    /// <summary>
+    /// The suppression of the same problem for another scanner; null if there is none. It has no owner or expiry date, so it
+    /// does not accept the risk.
+    /// </summary>
     public SkippedCheck? AcceptedElsewhere { get; init; }
 
-    /// <summary>True where a baseline has it, no worse than now and without an acceptance that has ended: it does not trip the gate.</summary>
+    /// <summary>
+    /// True if the baseline contains the finding, the finding is no worse, and no acceptance of it has expired. Such a finding
+    /// does not fail the gate.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsInBaseline { get; init; }
 
@@ -285,8 +296,9 @@ public sealed record Finding
         && IsAboutFailure;
 
     /// <summary>
-    /// The line that a person would change; null without any evidence. Of a finding about code, the code. Nobody here can change an outside host, so of one of those the call
-    /// or the key that names it. Of a domain the first line that puts something into it. Of everything else what declares it: the manifest, else the configuration key.
+    /// The line to change; null without evidence. For a code finding, it is the code. For an external host, it is the call or
+    /// the configuration key. For a failure domain, it is the first line that places a component there. Otherwise it is the
+    /// declaration in the manifest or, without one, the configuration key.
     /// </summary>
     [JsonIgnore]
     public Evidence? Place =>
@@ -301,10 +313,10 @@ public sealed record Finding
                 ?? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Config)
                 ?? Chain.FirstOrDefault();
 
-    /// <summary>True while an acceptance holds.</summary>
+    /// <summary>True if the risk is accepted and the acceptance has not expired.</summary>
     public bool IsAccepted => Acceptance?.State == AcceptanceState.Accepted;
 
-    /// <summary>0 to 100; findings are ordered by it.</summary>
+    /// <summary>The priority, from 0 to 100. Findings are sorted by it, highest first.</summary>
     public double Rank { get; init; }
 
     public ImmutableSortedDictionary<string, string> Properties { get; init; } = ImmutableSortedDictionary<string, string>.Empty;

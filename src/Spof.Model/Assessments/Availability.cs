@@ -1,16 +1,16 @@
 namespace Spof.Model;
 
-/// <summary>How available the entry points of a target are, computed from figures of their parts.</summary>
+/// <summary>The availability of a target's entry points, computed from the figures of its components.</summary>
 public sealed record AvailabilityAssessment
 {
-    /// <summary>One for each entry point and for reading and writing.</summary>
+    /// <summary>The estimates for each entry point, for reads and for writes.</summary>
     public ImmutableArray<EntryPointAvailability> EntryPoints { get; init; } = [];
 
-    /// <summary>Every figure that took part, once.</summary>
+    /// <summary>The distinct figures that the estimates use.</summary>
     public ImmutableArray<AvailabilityFigure> Figures { get; init; } = [];
 }
 
-/// <summary>An estimate; it knows nothing of bad deployments, operators' errors and overload.</summary>
+/// <summary>An availability estimate. It does not include bad deployments, operator errors or overload.</summary>
 public sealed record EntryPointAvailability
 {
     /// <summary>Minutes in a year of 365 days.</summary>
@@ -20,48 +20,55 @@ public sealed record EntryPointAvailability
 
     public required Mode Mode { get; init; }
 
-    /// <summary>Availability in percent, with unknown structure read favourably; null when it could not be computed.</summary>
+    /// <summary>
+    /// The availability in percent, with the best case for unknown structure; null if it could not be computed.
+    /// </summary>
     public double? Percent { get; init; }
 
-    /// <summary>With all that is unknown read unfavourably, and each figure at the lower end of its range.</summary>
+    /// <summary>
+    /// The lower bound, in percent: the worst case for every unknown value and the lower end of each figure's range.
+    /// </summary>
     public double? LowestPercent { get; init; }
 
     /// <summary>
-    /// With all that is unknown read favourably, and each figure at the upper end of its range. Where <see cref="Percent"/> is null because a call leads
-    /// nobody knows where, the estimate without that call: it can only be less.
+    /// The upper bound, in percent: the best case for every unknown value and the upper end of each figure's range. If
+    /// <see cref="Percent"/> is null because of an unresolved call, this is the estimate without that call.
     /// </summary>
     public double? HighestPercent { get; init; }
 
     /// <summary>
-    /// What cannot be exceeded: only availabilities that the user states count, and all else is taken to be perfect. Null where none takes part.
+    /// The upper limit, in percent, if only the availabilities that the user specified count and nothing else fails; null if
+    /// the estimate uses none of them.
     /// </summary>
     public double? AtMostPercent { get; init; }
 
-    /// <summary>True when all figures behind the estimate are the user's; else it says no more than whether it is about minutes or hours.</summary>
+    /// <summary>
+    /// True if the user specified all figures of the estimate. Otherwise the estimate shows only an order of magnitude.
+    /// </summary>
     public bool IsStated { get; init; }
 
-    /// <summary>Why the figures are bounds, or missing, and not exact; null when they are exact.</summary>
+    /// <summary>The reason why the values are bounds or missing; null if they are exact.</summary>
     public string? WhyNotExact { get; init; }
 
-    /// <summary>What the downtime comes from, the largest share first; those below a thousandth are left out.</summary>
+    /// <summary>The causes of the downtime, the largest share first. Shares below 0.1% are omitted.</summary>
     public ImmutableArray<AvailabilityShare> Shares { get; init; } = [];
 
-    /// <summary>Expected downtime in minutes a year.</summary>
+    /// <summary>Returns the expected downtime in minutes a year.</summary>
     public static double MinutesPerYear(double percent) => (100 - percent) / 100 * MinutesInYear;
 }
 
 /// <summary>
-/// What one component or domain matters for an entry point. With P the unavailability of the entry point, P1 and P0 the same where the
-/// component is down and where it never is:
+/// The importance of one component or failure domain for an entry point. P is the unavailability of the entry point. P1 is its
+/// unavailability if the component is down, and P0 if the component never fails.
 /// </summary>
-/// <param name="Class">How it is lost.</param>
-/// <param name="NodeId">The component or domain.</param>
-/// <param name="MinutesPerYear">Downtime that perfect availability of it would win: P - P0.</param>
+/// <param name="Class">The kind of the failure.</param>
+/// <param name="NodeId">The id of the component or failure domain.</param>
+/// <param name="MinutesPerYear">The downtime that is saved if the component never fails, in minutes a year: P - P0.</param>
 /// <param name="Birnbaum">P1 - P0.</param>
 /// <param name="Criticality">(P - P0) / P.</param>
-/// <param name="FussellVesely">How probable it is that the component is down, given that the entry point is.</param>
+/// <param name="FussellVesely">The probability that the component is down, given that the entry point is down.</param>
 /// <param name="RiskAchievementWorth">P1 / P.</param>
-/// <param name="RiskReductionWorth">P / P0; null when nothing but this component brings the entry point down.</param>
+/// <param name="RiskReductionWorth">P / P0; null if only this component can take down the entry point.</param>
 public sealed record AvailabilityShare(
     FailureClass Class,
     string NodeId,
@@ -73,30 +80,30 @@ public sealed record AvailabilityShare(
     double? RiskReductionWorth
 );
 
-/// <summary>How much a figure can be relied on.</summary>
+/// <summary>The reliability of a figure's source.</summary>
 public enum FigureGrade
 {
-    /// <summary>The user states it.</summary>
+    /// <summary>The user specified the figure.</summary>
     Stated,
 
-    /// <summary>The provider's own text says it.</summary>
+    /// <summary>The provider published the figure.</summary>
     Primary,
 
-    /// <summary>Somebody else quotes the provider.</summary>
+    /// <summary>A secondary source quotes the provider.</summary>
     Secondary,
 
-    /// <summary>Nobody was found who says it.</summary>
+    /// <summary>The figure is an assumption without a source.</summary>
     Assumed,
 }
 
-/// <summary>An availability that took part in an estimate.</summary>
-/// <param name="What">What it is the availability of.</param>
-/// <param name="Percent">The figure.</param>
-/// <param name="LowestPercent">Lower end of its range.</param>
-/// <param name="HighestPercent">Upper end of its range.</param>
-/// <param name="Grade">How much it can be relied on.</param>
-/// <param name="Source">Where it comes from.</param>
-/// <param name="NodeIds">Components and domains that it is used for.</param>
+/// <summary>An availability figure that an estimate uses.</summary>
+/// <param name="What">The subject of the figure.</param>
+/// <param name="Percent">The availability, in percent.</param>
+/// <param name="LowestPercent">The lower end of the range, in percent.</param>
+/// <param name="HighestPercent">The upper end of the range, in percent.</param>
+/// <param name="Grade">The reliability of the source.</param>
+/// <param name="Source">The source of the figure.</param>
+/// <param name="NodeIds">The ids of the components and failure domains that use the figure.</param>
 public sealed record AvailabilityFigure(
     string What,
     double Percent,

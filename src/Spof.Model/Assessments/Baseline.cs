@@ -1,19 +1,22 @@
 namespace Spof.Model;
 
-/// <summary>What was there before: the findings that a later scan does not call new. It holds no line, so that moving one changes nothing.</summary>
-/// <param name="Findings">Of the judged targets and of the code, by rule and node.</param>
-/// <param name="EntryPoints">Of the judged targets.</param>
-/// <param name="Broken">Paths of the inputs that could not be read.</param>
+/// <summary>
+/// The known findings, which a later scan does not report as new. A baseline has no line numbers, so moved lines do not affect
+/// it.
+/// </summary>
+/// <param name="Findings">The findings of the analyzed targets and of the code, sorted by rule and node.</param>
+/// <param name="EntryPoints">The entry points of the analyzed targets.</param>
+/// <param name="Broken">The paths of the inputs that could not be read.</param>
 public sealed record Baseline(
     ImmutableArray<KnownFinding> Findings,
     ImmutableArray<KnownEntryPoint> EntryPoints,
     ImmutableArray<string> Broken
 )
 {
-    /// <summary>Of a system that did not exist.</summary>
+    /// <summary>The baseline of a system that did not exist yet.</summary>
     public static Baseline Empty { get; } = new([], [], []);
 
-    /// <summary>The answer that it was taken from; null for one that was read from a file of findings alone.</summary>
+    /// <summary>The result that the baseline was created from; null if it was read from a baseline file.</summary>
     public Assessment? Source { get; private init; }
 
     public static Baseline FromAssessment(Assessment assessment)
@@ -52,7 +55,9 @@ public sealed record Baseline(
     }
 }
 
-/// <summary>So much of a <see cref="Finding"/> as tells it again, and whether it has become worse.</summary>
+/// <summary>
+/// The members of a <see cref="Finding"/> that identify it in a later scan and show whether it has become worse.
+/// </summary>
 public sealed record KnownFinding(
     string RuleId,
     string NodeId,
@@ -67,5 +72,7 @@ public sealed record KnownFinding(
     string Fingerprint
 );
 
-/// <summary>So much of an <see cref="EntryPoint"/> as tells its requests again, also where routes are grouped anew.</summary>
+/// <summary>
+/// The members of an <see cref="EntryPoint"/> that identify its requests in a later scan, even if routes are regrouped.
+/// </summary>
 public sealed record KnownEntryPoint(string TargetId, string Id, string Name, ImmutableArray<string> Routes);

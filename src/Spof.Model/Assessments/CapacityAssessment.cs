@@ -1,15 +1,15 @@
 namespace Spof.Model;
 
-/// <summary>Whether what is left after one loss can carry the load.</summary>
+/// <summary>Whether the remaining instances can handle the load after one failure.</summary>
 public sealed record CapacityAssessment
 {
-    /// <summary>What every load was multiplied by; 1 is the load as it is declared or kept by an autoscaler.</summary>
+    /// <summary>The factor that was applied to every load. 1 is the declared load, or the target load of an autoscaler.</summary>
     public decimal LoadFactor { get; init; } = 1;
 
-    /// <summary>One entry for each component whose load is known, and for each other one with several instances.</summary>
+    /// <summary>One entry for each component that has a known load or several instances.</summary>
     public ImmutableArray<GroupLoad> Groups { get; init; } = [];
 
-    /// <summary>Every single loss that overloads something, with what follows from it.</summary>
+    /// <summary>Each single failure that causes an overload, with its consequences.</summary>
     public ImmutableArray<Cascade> Cascades { get; init; } = [];
 }
 
@@ -18,56 +18,65 @@ public sealed record GroupLoad
 {
     public required string ComponentId { get; init; }
 
-    /// <summary>Instances before the loss; an autoscaler is taken at its minimum.</summary>
+    /// <summary>The number of instances before the failure. An autoscaler counts with its minimum.</summary>
     public int Instances { get; init; }
 
-    /// <summary>Load of all instances together; null when it is not known.</summary>
+    /// <summary>The total load of all instances; null if it is unknown.</summary>
     public decimal? Load { get; init; }
 
     public string? Unit { get; init; }
 
-    /// <summary>Load before the loss as a share of what the instances take for sure.</summary>
+    /// <summary>The load before the failure, as a share of the guaranteed capacity.</summary>
     public decimal? Utilisation { get; init; }
 
-    /// <summary>Instances that carry the load.</summary>
+    /// <summary>The number of instances that the load requires.</summary>
     public int? Needed { get; init; }
 
-    /// <summary>One instance, the host that holds most instances, the zone that does.</summary>
+    /// <summary>
+    /// The load after the failure of one instance, of the host with the most instances, and of the zone with the most
+    /// instances.
+    /// </summary>
     public ImmutableArray<SurvivorLoad> Losses { get; init; } = [];
 
-    /// <summary>The worst of the losses that leave something; <see cref="LoadVerdict.NoneLeft"/> when none does. Null when the load is not known.</summary>
+    /// <summary>
+    /// The worst result of the failures that leave an instance running; <see cref="LoadVerdict.NoneLeft"/> if none does. Null
+    /// if the load is unknown.
+    /// </summary>
     public LoadVerdict? Verdict { get; init; }
 
-    /// <summary>The least margin of these losses.</summary>
+    /// <summary>The smallest margin of these failures.</summary>
     public decimal? Margin { get; init; }
 
-    /// <summary>Why the load is not known; null when it is.</summary>
+    /// <summary>The reason why the load is unknown; null if it is known.</summary>
     public string? UnknownReason { get; init; }
 }
 
 public enum LoadVerdict
 {
-    /// <summary>What is left takes the load.</summary>
+    /// <summary>The remaining instances can handle the load.</summary>
     Carried,
 
-    /// <summary>What is left cannot take the load.</summary>
+    /// <summary>The remaining instances cannot handle the load.</summary>
     Overloaded,
 
-    /// <summary>Nothing is left.</summary>
+    /// <summary>No instance remains.</summary>
     NoneLeft,
 
-    /// <summary>It depends on something that is not known.</summary>
+    /// <summary>The result depends on an unknown value.</summary>
     Unknown,
 }
 
-/// <param name="Class">What is lost: one instance, one host or one zone.</param>
-/// <param name="Lost">Instances that are certainly lost with it.</param>
-/// <param name="Utilisation">Load as a share of what the others take for sure, from 0; null when nothing is left.</param>
-/// <param name="Margin">
-/// By which share the load may grow until the others are full, below 0 when they are overfull; null when nothing is left or there is no load.
+/// <param name="Class">The kind of the failure: one instance, one host or one zone.</param>
+/// <param name="Lost">The number of instances that certainly fail.</param>
+/// <param name="Utilisation">
+/// The load as a share of the guaranteed capacity of the remaining instances; null if no instance remains.
 /// </param>
-/// <param name="Verdict">Whether the others carry the load.</param>
-/// <param name="Reason">What an unknown verdict depends on; else null.</param>
+/// <param name="Margin">
+/// The share by which the load can grow until the remaining instances are at capacity. It is negative if they are overloaded,
+/// and null if no instance remains or there is no load.
+/// </param>
+/// <param name="Verdict">Whether the remaining instances can handle the load.</param>
+/// <param name="Reason">The unknown value that the result depends on; null if the result is known.</param>
 public sealed record SurvivorLoad(
     FailureClass Class,
     int Lost,
@@ -77,14 +86,16 @@ public sealed record SurvivorLoad(
     string? Reason = null
 );
 
-/// <summary>What a loss overloads, in the order in which it falls.</summary>
-/// <param name="Loss">What is lost.</param>
-/// <param name="Verdict">Possible where a load is only what an autoscaler keeps.</param>
-/// <param name="Steps">Overloaded components by round, then by id.</param>
-/// <param name="Stops">Ids of all entry points that stop reading or writing in the end.</param>
-/// <param name="StopsByLoad">Those of them that would go on if the others could carry the load.</param>
-/// <param name="Modes">What of these stops.</param>
-/// <param name="Witness">Component ids from an overloaded one up to the most critical of these.</param>
+/// <summary>A cascading failure: the components that one failure overloads, in the order in which they fail.</summary>
+/// <param name="Loss">The initial failure.</param>
+/// <param name="Verdict">Possible if a load is derived only from the target of an autoscaler; otherwise certain.</param>
+/// <param name="Steps">The overloaded components, sorted by round and id.</param>
+/// <param name="Stops">The ids of all entry points whose reads or writes fail at the end of the cascade.</param>
+/// <param name="StopsByLoad">The ids of the entry points that fail only because of the overload.</param>
+/// <param name="Modes">The operations of these entry points that fail.</param>
+/// <param name="Witness">
+/// The path of the failure: component ids from an overloaded component to the most critical of these entry points.
+/// </param>
 public sealed record Cascade(
     FailureEvent Loss,
     Verdict Verdict,
@@ -95,13 +106,15 @@ public sealed record Cascade(
     ImmutableArray<string> Witness
 );
 
-/// <summary>A component whose remaining instances get more than they can take, so that they fall too.</summary>
-/// <param name="Round">1 for what the loss itself overloads, one more for what that overloads in turn.</param>
-/// <param name="ComponentId">The component.</param>
-/// <param name="Instances">Instances that are left.</param>
-/// <param name="Load">Load that they get.</param>
-/// <param name="Capacity">Load that they can take.</param>
-/// <param name="From">Ids of the components whose load moved here; empty when only instances of its own are lost.</param>
+/// <summary>A component that fails because the load exceeds the capacity of its remaining instances.</summary>
+/// <param name="Round">
+/// The step of the cascade: 1 if the initial failure causes the overload, 2 if an overload of round 1 does, and so on.
+/// </param>
+/// <param name="ComponentId">The id of the component.</param>
+/// <param name="Instances">The number of remaining instances.</param>
+/// <param name="Load">The load on the remaining instances.</param>
+/// <param name="Capacity">The capacity of the remaining instances.</param>
+/// <param name="From">The ids of the components whose load moved to this one; empty if only its own instances failed.</param>
 public sealed record Overload(
     int Round,
     string ComponentId,
@@ -111,6 +124,6 @@ public sealed record Overload(
     ImmutableArray<string> From
 )
 {
-    /// <summary>Load as a share of the capacity.</summary>
+    /// <summary>The load as a share of the capacity.</summary>
     public decimal Utilisation => Load / Capacity;
 }

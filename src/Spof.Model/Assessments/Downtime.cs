@@ -3,15 +3,15 @@ using System.Globalization;
 namespace Spof.Model;
 
 /// <summary>
-/// Lengths of time as people say them. What rests on figures that nobody has measured is said in one digit; two digits are for what the user states.
+/// Formats durations. An estimate from default figures has one significant digit, and one from the user's figures has two.
 /// </summary>
 public static class Downtime
 {
     private const double MinutesInHour = 60;
     private const double MinutesInDay = 24 * MinutesInHour;
 
-    /// <param name="minutes">The length.</param>
-    /// <param name="isStated">True when all figures behind it are the user's.</param>
+    /// <param name="minutes">The duration in minutes.</param>
+    /// <param name="isStated">True if the user specified all figures of the estimate.</param>
     public static string Text(double minutes, bool isStated) => isStated ? Exact(minutes) : About(minutes);
 
     /// <summary>Such as "about 4 hours a year"; "unknown" for null.</summary>

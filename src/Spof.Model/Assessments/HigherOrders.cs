@@ -1,8 +1,8 @@
 namespace Spof.Model;
 
 /// <summary>
-/// Minimal cut sets of one entry point and mode that need more than two losses of instances or third parties. They are counted exactly and
-/// listed up to a limit.
+/// The minimal cut sets of one entry point and mode that have more than two failures of instances or third parties. The counts
+/// are exact, and the list is limited.
 /// </summary>
 public sealed record HigherOrderCutSets
 {
@@ -10,16 +10,18 @@ public sealed record HigherOrderCutSets
 
     public required Mode Mode { get; init; }
 
-    /// <summary>Number of certain minimal cut sets of instances and third parties of each order, from one loss up to the asked order.</summary>
+    /// <summary>
+    /// The number of certain minimal cut sets of instances and third parties for each order, from 1 to the requested order.
+    /// </summary>
     public ImmutableArray<CutSetCount> Counts { get; init; } = [];
 
-    /// <summary>The sets of three or more losses, smallest first, as far as they are listed.</summary>
+    /// <summary>The cut sets of three or more failures, smallest first, up to the limit.</summary>
     public ImmutableArray<CutSet> CutSets { get; init; } = [];
 
-    /// <summary>Why there is no answer; null when there is one.</summary>
+    /// <summary>The reason why the cut sets were not computed; null if they were.</summary>
     public string? WhyNotComputed { get; init; }
 }
 
-/// <param name="Order">Number of losses.</param>
-/// <param name="Sets">Number of minimal cut sets; the greatest number when there are more.</param>
+/// <param name="Order">The number of failures.</param>
+/// <param name="Sets">The number of minimal cut sets, capped at the maximum value of the type.</param>
 public sealed record CutSetCount(int Order, ulong Sets);

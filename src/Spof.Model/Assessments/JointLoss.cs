@@ -1,6 +1,9 @@
 namespace Spof.Model;
 
-/// <summary>What brings several instances down at once. The reasons are asked apart, because their remedies differ.</summary>
+/// <summary>
+/// A common cause that takes down several instances at once. Each cause is analyzed separately because it needs a different
+/// fix.
+/// </summary>
 public enum JointCause
 {
     Host,
@@ -8,38 +11,38 @@ public enum JointCause
     Region,
     Provider,
 
-    /// <summary>Someone else's service is away.</summary>
+    /// <summary>A third-party service is unavailable.</summary>
     ThirdParty,
 
-    /// <summary>A bad image, configuration or secret reaches everything that uses it: more instances do not help.</summary>
+    /// <summary>A bad image, configuration or secret affects every instance that uses it. More replicas do not help.</summary>
     BadDeployment,
 
-    /// <summary>All copies of a store's data are deleted or damaged: replicas follow, so only a backup helps.</summary>
+    /// <summary>The data of a store is deleted or corrupted. Replicas copy the damage, so only a backup helps.</summary>
     DataLoss,
 }
 
-/// <summary>What stops when a failure domain, a third party or something shared is lost with all that depends on it.</summary>
+/// <summary>The blast radius of a failure domain, a third party or a shared resource.</summary>
 public sealed record JointLoss
 {
     public required JointCause Cause { get; init; }
 
-    /// <summary>Id of the domain, component, image, configuration object or file.</summary>
+    /// <summary>The id of the failure domain, component, image, configuration object or file.</summary>
     public required string NodeId { get; init; }
 
     public required string Name { get; init; }
 
-    /// <summary>Ids of the components that it takes down by itself, sorted.</summary>
+    /// <summary>The ids of the components that the failure takes down directly, sorted.</summary>
     public ImmutableArray<string> TakesDown { get; init; } = [];
 
-    /// <summary>Ids of the entry points that stop reading or writing, in the order of the target.</summary>
+    /// <summary>The ids of the entry points whose reads or writes fail, in the order of the target.</summary>
     public ImmutableArray<string> Stops { get; init; } = [];
 
-    /// <summary>Ids of those that stop if what is unknown is read unfavourably.</summary>
+    /// <summary>The ids of the entry points that may be down, depending on an unknown value.</summary>
     public ImmutableArray<string> MayStop { get; init; } = [];
 
-    /// <summary>Ids of those that go on with less.</summary>
+    /// <summary>The ids of the entry points that are degraded.</summary>
     public ImmutableArray<string> Degrades { get; init; } = [];
 
-    /// <summary>True when only writes stop.</summary>
+    /// <summary>True if only writes fail.</summary>
     public bool OnlyWrites { get; init; }
 }

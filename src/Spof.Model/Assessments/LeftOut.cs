@@ -1,13 +1,13 @@
 namespace Spof.Model;
 
-/// <summary>Parts of the answer that a target may lack.</summary>
+/// <summary>The parts of a target's result that can be omitted.</summary>
 public enum AnswerPart
 {
     Availability,
     Advice,
 }
 
-/// <summary>What was asked of a target and is not answered.</summary>
-/// <param name="Part">The part of the answer that it belongs to.</param>
-/// <param name="Text">What is missing and why, and how to get it where that is possible.</param>
+/// <summary>A requested part of a target's result that is omitted.</summary>
+/// <param name="Part">The part of the result.</param>
+/// <param name="Text">A description of the omission, with its reason and, if possible, a way to get the result.</param>
 public sealed record LeftOut(AnswerPart Part, string Text);

@@ -1,17 +1,17 @@
 namespace Spof.Model;
 
 /// <summary>
-/// Calls on the way of an entry point of which nobody knows where they lead. The entry point goes on without something only where none of them
-/// can lead there; else that is not known.
+/// The unresolved calls of an entry point. If one of them may lead to a failed component, the state of the entry point is
+/// unknown.
 /// </summary>
-/// <param name="EntryPointId">The entry point.</param>
-/// <param name="Calls">The first of them.</param>
-/// <param name="Count">How many there are.</param>
+/// <param name="EntryPointId">The id of the entry point.</param>
+/// <param name="Calls">The calls. A long list is truncated.</param>
+/// <param name="Count">The total number of calls.</param>
 public sealed record OpenCalls(string EntryPointId, ImmutableArray<OpenCall> Calls, int Count);
 
-/// <summary>A call that leads nobody knows where.</summary>
-/// <param name="FromId">Id of the component that calls.</param>
-/// <param name="Text">The host, key or client that it names.</param>
-/// <param name="Reason">Why it is not known where it leads.</param>
-/// <param name="At">Where it stands; null where no input shows it.</param>
+/// <summary>A call whose target is unresolved.</summary>
+/// <param name="FromId">The id of the calling component.</param>
+/// <param name="Text">The host, configuration key or client that the call uses.</param>
+/// <param name="Reason">The reason why the target is unresolved.</param>
+/// <param name="At">The location of the call; null if it is unknown.</param>
 public sealed record OpenCall(string FromId, string Text, string Reason, SourcePosition? At);

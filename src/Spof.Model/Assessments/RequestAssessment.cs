@@ -1,50 +1,50 @@
 namespace Spof.Model;
 
-/// <summary>What one request of an entry point can turn into when something behind it fails or hangs.</summary>
+/// <summary>The retries and waits that one request to an entry point can cause when a dependency fails or hangs.</summary>
 public sealed record RequestAssessment
 {
     public required string EntryPointId { get; init; }
 
-    /// <summary>The component that can be called most often for one request; null when nothing is called more than once.</summary>
+    /// <summary>The component that can receive the most calls for one request; null if none is called more than once.</summary>
     public CallMultiplication? Most { get; init; }
 
-    /// <summary>Components that may go on waiting when their caller has given up, by their id.</summary>
+    /// <summary>The components that may still wait after their caller has timed out, sorted by id.</summary>
     public ImmutableArray<LateAnswer> Late { get; init; } = [];
 
-    /// <summary>Calls that nothing on the way from the entry point ends when the answer does not come.</summary>
+    /// <summary>The calls that no timeout limits on the path from the entry point.</summary>
     public ImmutableArray<CallHop> Unlimited { get; init; } = [];
 
-    /// <summary>Calls on its paths.</summary>
+    /// <summary>The number of calls on the paths of the entry point.</summary>
     public int Hops { get; init; }
 
-    /// <summary>Of those, calls whose time limit is known, or known to be missing.</summary>
+    /// <summary>The number of calls whose timeout is known, or known to be missing.</summary>
     public int HopsTimed { get; init; }
 
-    /// <summary>Calls that are repeated when they fail.</summary>
+    /// <summary>The number of calls with retries.</summary>
     public int HopsRepeated { get; init; }
 
-    /// <summary>Of the repeated ones, those that a circuit breaker ends.</summary>
+    /// <summary>The number of calls with retries and a circuit breaker.</summary>
     public int HopsBroken { get; init; }
 }
 
-/// <summary>How often a component can be called for one request when it fails.</summary>
-/// <param name="ComponentId">The component.</param>
-/// <param name="Calls">Sum over all paths; a whole number, and at least that many where the settings of a client are not known.</param>
-/// <param name="Factor">Product of the attempts along the worst path.</param>
+/// <summary>The number of calls that a failing component can receive for one request.</summary>
+/// <param name="ComponentId">The id of the component.</param>
+/// <param name="Calls">The number of calls over all paths. It is a lower bound if the settings of a client are unknown.</param>
+/// <param name="Factor">The product of the attempts along the worst path.</param>
 /// <param name="Path">The worst path, from the entry point to the component.</param>
 public sealed record CallMultiplication(string ComponentId, double Calls, double Factor, ImmutableArray<CallHop> Path);
 
-/// <param name="FromId">Id of the component that calls.</param>
-/// <param name="ToId">Id of the component that is called.</param>
-/// <param name="Attempts">Requests that one call may become.</param>
+/// <param name="FromId">The id of the calling component.</param>
+/// <param name="ToId">The id of the called component.</param>
+/// <param name="Attempts">The maximum number of attempts for one call.</param>
 public sealed record CallHop(string FromId, string ToId, int Attempts);
 
-/// <summary>A component may still wait for an answer when its own caller waits no more.</summary>
-/// <param name="ComponentId">The component in the middle.</param>
-/// <param name="CallerId">The caller that gives up first.</param>
-/// <param name="CallerSeconds">How long the caller waits for one answer.</param>
-/// <param name="TargetId">What the component may wait for longest.</param>
-/// <param name="TargetSeconds">How long, all attempts together; null when nothing ends it.</param>
+/// <summary>A component that may still wait for a response after its own caller has timed out.</summary>
+/// <param name="ComponentId">The id of the waiting component.</param>
+/// <param name="CallerId">The id of the caller that times out first.</param>
+/// <param name="CallerSeconds">The caller's timeout for one attempt, in seconds.</param>
+/// <param name="TargetId">The id of the dependency that the component may wait for longest.</param>
+/// <param name="TargetSeconds">The longest wait over all attempts, in seconds; null if there is no timeout.</param>
 public sealed record LateAnswer(
     string ComponentId,
     string CallerId,

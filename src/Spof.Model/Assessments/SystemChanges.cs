@@ -1,29 +1,40 @@
 namespace Spof.Model;
 
-/// <summary>What a change does to a system: an assessment held against a <see cref="Baseline"/>.</summary>
+/// <summary>The differences between a result and a <see cref="Baseline"/>.</summary>
 public sealed record SystemChanges
 {
-    /// <summary>By kind, and within one the most urgent first.</summary>
+    /// <summary>The changed findings, sorted by the kind of change and then by priority.</summary>
     public ImmutableArray<FindingChange> Findings { get; init; } = [];
 
-    /// <summary>Entry points whose estimate reads differently, the largest loss first. Empty, as the parts are, for a baseline of findings alone.</summary>
+    /// <summary>
+    /// The entry points whose estimated downtime changed, the largest increase first. This list and the list of changed
+    /// components are empty if the baseline contains only findings.
+    /// </summary>
     public ImmutableArray<DowntimeChange> Downtimes { get; init; } = [];
 
     public ImmutableArray<PartChange> Parts { get; init; } = [];
 
-    /// <summary>The share that was known before, from 0 to 1, where more is unknown now; else null. What is gone may then only be out of sight.</summary>
+    /// <summary>
+    /// The coverage of the baseline, from 0 to 1, if more is unknown now; otherwise null. A resolved finding may then only be
+    /// hidden.
+    /// </summary>
     public double? KnownBefore { get; init; }
 
-    /// <summary>What is wrong with the inputs that could be read before, and cannot now. They hide findings, so that there is no verdict.</summary>
+    /// <summary>
+    /// The errors in inputs that were readable in the baseline. They hide findings, so the result is inconclusive.
+    /// </summary>
     public ImmutableArray<Gap> Broken { get; init; } = [];
 
-    /// <summary>Addresses that are still needed, of parts that the change removes or stops. What they lead to now is not known, so that there is no verdict.</summary>
+    /// <summary>
+    /// The addresses that are still in use although the change removes or stops their component. They are now unresolved, so
+    /// the result is inconclusive.
+    /// </summary>
     public ImmutableArray<UnlinkedEndpoint> Dangling { get; init; } = [];
 
-    /// <summary>Those of errors and warnings.</summary>
+    /// <summary>The changes of errors and warnings.</summary>
     public IEnumerable<FindingChange> Notable => Findings.Where(c => c.Level >= FindingLevel.Warning);
 
-    /// <summary>True where a reviewer should stop and look.</summary>
+    /// <summary>True if the change needs a reviewer's attention.</summary>
     public bool IsWorse =>
         KnownBefore is not null
         || !Broken.IsEmpty
@@ -31,7 +42,9 @@ public sealed record SystemChanges
         || Downtimes.Any(d => d.IsWorse)
         || Notable.Any(c => c.Kind <= ChangeKind.Accepted);
 
-    /// <summary>True where there is nothing to tell a reviewer: notes, moved files and counts that decide nothing are none.</summary>
+    /// <summary>
+    /// True if there is nothing to report to a reviewer. Notes, moved files and counts without an effect are not reported.
+    /// </summary>
     public bool IsSilent =>
         !IsWorse
         && Downtimes.IsEmpty
@@ -41,33 +54,33 @@ public sealed record SystemChanges
 
 public enum ChangeKind
 {
-    /// <summary>It was not there, or its risk was accepted and is no more.</summary>
+    /// <summary>The finding is new, or its risk is no longer accepted.</summary>
     New,
 
-    /// <summary>It has a higher level, stops an entry point that went on, or stops one with fewer instances than before.</summary>
+    /// <summary>The finding has a higher severity, takes down another entry point, or has fewer instances than before.</summary>
     Worse,
 
-    /// <summary>Its risk is accepted now and was not before, or is accepted and has grown.</summary>
+    /// <summary>The risk is newly accepted, or an accepted risk has become worse.</summary>
     Accepted,
 
-    /// <summary>It has a lower level only because something that decides it is no longer known.</summary>
+    /// <summary>The finding has a lower severity only because a value is now unknown.</summary>
     Uncertain,
 
-    /// <summary>It has a lower level.</summary>
+    /// <summary>The finding has a lower severity.</summary>
     Better,
     Gone,
 
-    /// <summary>It stands in another file.</summary>
+    /// <summary>The finding has moved to another file.</summary>
     Moved,
 }
 
-/// <param name="Kind">What has become of it.</param>
-/// <param name="Now">Null for one that is gone.</param>
-/// <param name="Before">Null for one that was not there.</param>
-/// <param name="AlsoStops">Names of the entry points that went on before and stop now.</param>
+/// <param name="Kind">The kind of change.</param>
+/// <param name="Now">The current finding; null if it is resolved.</param>
+/// <param name="Before">The finding in the baseline; null if the baseline does not contain it.</param>
+/// <param name="AlsoStops">The services and routes that the failure takes down now, but did not in the baseline.</param>
 public sealed record FindingChange(ChangeKind Kind, Finding? Now, KnownFinding? Before, ImmutableArray<string> AlsoStops)
 {
-    /// <summary>The higher of the two.</summary>
+    /// <summary>The higher of the previous and the current severity.</summary>
     public FindingLevel Level => (FindingLevel)Math.Max((int)(Now?.Level ?? 0), (int)(Before?.Level ?? 0));
 
     public string RuleId => Now?.RuleId ?? Before!.RuleId;
@@ -77,19 +90,19 @@ public sealed record FindingChange(ChangeKind Kind, Finding? Now, KnownFinding? 
     public string NodeName => Now?.NodeName ?? Before!.NodeName;
 }
 
-/// <param name="EntryPoint">Its name.</param>
-/// <param name="Before">Minutes a year; null where there was no estimate.</param>
-/// <param name="Now">The same now.</param>
-/// <param name="IsStated">True when all figures behind both are the user's.</param>
+/// <param name="EntryPoint">The name of the entry point.</param>
+/// <param name="Before">The downtime in the baseline, in minutes a year; null without an estimate.</param>
+/// <param name="Now">The current downtime, in minutes a year; null without an estimate.</param>
+/// <param name="IsStated">True if the user specified all figures of both estimates.</param>
 public sealed record DowntimeChange(string EntryPoint, double? Before, double? Now, bool IsStated)
 {
     public bool IsWorse => Now is null || Now > Before;
 }
 
-/// <summary>A component that came, went, or runs another number of instances.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="IsThirdParty">True for a service of others.</param>
-/// <param name="Before">Null where it was not there.</param>
-/// <param name="Now">Null where it is gone.</param>
+/// <summary>A component that was added or removed, or whose instance count changed.</summary>
+/// <param name="Id">The id of the component.</param>
+/// <param name="Name">The name of the component.</param>
+/// <param name="IsThirdParty">True for a third-party service.</param>
+/// <param name="Before">The instance count in the baseline; null if the component was added.</param>
+/// <param name="Now">The current instance count; null if the component was removed.</param>
 public sealed record PartChange(string Id, string Name, bool IsThirdParty, Count? Before, Count? Now);

@@ -428,8 +428,9 @@ public sealed class SinglePointTests
     [Fact]
     public void Every_kind_of_component_has_a_fix_that_names_a_risk()
     {
-        var fixes = Enum.GetValues<ComponentKind>().Select(Analysis.Findings.Fixes.OfSingleInstance).ToArray();
-        Assert.All(fixes, f => Assert.EndsWith(".", f));
+        var fixes = Enum.GetValues<ComponentKind>().Select(Analysis.Findings.Fixes.GetSingleInstanceFix).ToArray();
+        Assert.All(fixes, f => Assert.EndsWith(".", f.Change));
+        Assert.All(fixes, f => Assert.EndsWith(".", f.Caution));
         Assert.True(fixes.Distinct().Count() >= fixes.Length - 1);
     }
 
