@@ -21,10 +21,7 @@ public sealed class CalledRouteTests
     {
         var target = Link(called);
 
-        var needs = Reached(
-            target,
-            target.EntryPoints.Single(e => e.Name.EndsWith("GET /page", StringComparison.Ordinal)).ComponentId
-        );
+        var needs = Reached(target, target.EntryPoints.Single(e => e.Routes.Contains("GET /page")).ComponentId);
         Assert.Equal(
             needed,
             string.Join(

@@ -6,10 +6,10 @@ namespace Spof.Linking.Tests;
 public sealed class StatedRouteTests
 {
     [Theory]
-    [InlineData("POST /orders", "buying 0, front GET /orders, GET /orders/{id} 1")]
-    [InlineData("/orders", "buying 0, front GET /orders/{id} 1")]
-    [InlineData("/orders*", "buying 0")]
-    [InlineData("/basket", "front 1")]
+    [InlineData("POST /orders", "buying 0 [POST /orders], front 1 [GET /orders, GET /orders/{id}]")]
+    [InlineData("/orders", "buying 0 [GET /orders, POST /orders], front 1 [GET /orders/{id}]")]
+    [InlineData("/orders*", "buying 0 [GET /orders, GET /orders/{id}, POST /orders]")]
+    [InlineData("/basket", "front 1 []")]
     public void By_a_path_or_by_method_and_path(string path, string expected)
     {
         var front = Given.Workload("front");
@@ -32,6 +32,9 @@ public sealed class StatedRouteTests
         };
 
         var target = Given.Link(settings, Given.Cluster([front]), project);
-        Assert.Equal(expected, string.Join(", ", target.EntryPoints.Select(e => $"{e.Name} {e.Tier}")));
+        Assert.Equal(
+            expected,
+            string.Join(", ", target.EntryPoints.Select(e => $"{e.Name} {e.Tier} [{string.Join(", ", e.Routes)}]"))
+        );
     }
 }

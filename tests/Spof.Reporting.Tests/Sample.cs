@@ -2,9 +2,22 @@ using Spof.Model;
 
 namespace Spof.Reporting.Tests;
 
-/// <summary>A small assessment with one certain single point of failure, a pair and a code finding.</summary>
+/// <summary>A small assessment with two redundant services. One of them, checkout, requires a database that runs one instance.</summary>
 internal static class Sample
 {
+    public const string Checkout = "k8s:shop/Deployment/checkout";
+    private const string Catalogue = "k8s:shop/Deployment/catalogue";
+
+    public static Component Workload(string name) =>
+        new()
+        {
+            Id = "k8s:shop/Deployment/" + name,
+            Name = name,
+            Kind = ComponentKind.Workload,
+            Instances = Count.Exactly(3),
+            Required = Count.Exactly(1),
+        };
+
     public static Evidence At(EvidenceLayer layer, string file, int line, string text, Certainty how = Certainty.Declared) =>
         new(layer, new SourcePosition(file, line, 5), text, how);
 
@@ -18,13 +31,14 @@ internal static class Sample
         {
             RuleId = rule,
             Level = level,
-            Message = message ?? $"Losing '{name}' stops 1 of 2 entry points: checkout.",
+            Message = message ?? $"'{name}' runs 1 instance. If it fails, checkout is down.",
             NodeId = "k8s:shop/StatefulSet/orders-db",
             NodeName = name,
             TargetId = "k8s",
             Class = FailureClass.Instance,
             Modes = [Mode.Read, Mode.Write],
             Stops = ["k8s:shop/Ingress/web#/checkout"],
+            Services = [new ServiceImpact { ServiceId = Checkout, Name = "checkout" }],
             Survives = ["k8s:shop/Ingress/web#/catalogue"],
             Chain =
             [
@@ -71,12 +85,14 @@ internal static class Sample
                                 Instances = Count.Exactly(1),
                                 Required = Count.Exactly(1),
                             },
+                            Workload("checkout"),
+                            Workload("catalogue"),
                         ],
                         Dependencies =
                         [
                             new Dependency
                             {
-                                From = "code:Orders",
+                                From = Checkout,
                                 Targets = ["k8s:shop/StatefulSet/orders-db"],
                                 Strength = Strength.Hard,
                             },
@@ -88,14 +104,14 @@ internal static class Sample
                                 Id = "k8s:shop/Ingress/web#/checkout",
                                 Name = "checkout",
                                 Kind = EntryPointKind.Ingress,
-                                ComponentId = "k8s:shop/StatefulSet/orders-db",
+                                ComponentId = Checkout,
                             },
                             new EntryPoint
                             {
                                 Id = "k8s:shop/Ingress/web#/catalogue",
                                 Name = "catalogue",
                                 Kind = EntryPointKind.Ingress,
-                                ComponentId = "k8s:shop/StatefulSet/orders-db",
+                                ComponentId = Catalogue,
                             },
                         ],
                         Unlinked =

@@ -37,7 +37,11 @@ internal sealed record InstanceFigure(Figure Process, Figure Host, DefaultFigure
         new(
             process.Unavailability,
             host.Unavailability,
-            DefaultFigure.FromOutages($"one instance (process failure: {process.End.What}; host failure: {host.End.What})", process, host)
+            DefaultFigure.FromOutages(
+                $"one instance (process failure: {process.End.What}; host failure: {host.End.What})",
+                process,
+                host
+            )
         );
 }
 

@@ -62,6 +62,10 @@ internal sealed class Headline
         {
             parts.Add(Phrases.Count(Spofs, "single point of failure", "single points of failure"));
         }
+        else if (_assessment.JudgedFindings.Count(IsSpof) is > 0 and var accepted)
+        {
+            parts.Add(Phrases.Count(accepted, "accepted single point of failure", "accepted single points of failure"));
+        }
         else if (_assessment.Basis == AnswerBasis.Deployment)
         {
             parts.Add(IsAllClear ? "no single point of failure" : "no confirmed single point of failure");

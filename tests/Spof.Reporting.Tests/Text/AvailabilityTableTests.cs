@@ -8,14 +8,14 @@ public sealed class AvailabilityTableTests
     private const string Catalogue = "k8s:shop/Ingress/web#/catalogue";
 
     [Fact]
-    public void Each_entry_point_has_one_line_with_the_mode_that_is_worse()
+    public void Each_service_has_one_line_with_the_mode_that_is_worse()
     {
         Assert.Contains(
             """
-            Availability, estimated: failures of parts, no bad deployments, no overload
-              checkout (write)         down about 40 hours a year, mostly orders-db; target 99.95 % missed
+            Availability, estimated for the worst route of each service (component failures only)
+              checkout (write)         down about 40 hours a year, mostly orders-db; SLO 99.95% missed
               catalogue                down about 10 minutes a year, mostly zone a
-              Figures: 1 of yours, 1 published, 1 assumed: spof scan -v detailed
+              Figures: 1 from spof.yml, 1 published, 1 assumed: spof scan -v detailed
 
 
             """,
@@ -28,10 +28,10 @@ public sealed class AvailabilityTableTests
     public void In_detail_reading_and_writing_are_told_apart_and_each_figure_has_its_source()
     {
         var text = Write(TextDetail.Detailed);
-        Assert.Contains("  checkout (read)            99.91 %", text, StringComparison.Ordinal);
+        Assert.Contains("  checkout (read)             99.91%", text, StringComparison.Ordinal);
         Assert.Contains("       mostly orders-db about 40 hours, zone a about 50 minutes\n", text, StringComparison.Ordinal);
         Assert.Contains(
-            "       assumed   a zone: 99.99 % (99.9 to 100); no source; for domain:zone/a\n",
+            "       assumed   a zone: 99.99% (99.9 to 100); no source; for domain:zone/a\n",
             text,
             StringComparison.Ordinal
         );
@@ -43,7 +43,7 @@ public sealed class AvailabilityTableTests
         var assessment = Estimated();
         var answer = assessment.Targets[0].Availability!;
         Assert.Contains(
-            "  checkout (write)         99.49 %, down 44 hours a year, mostly orders-db; target 99.95 % missed\n",
+            "  checkout (write)         99.49%, down 44 hours a year, mostly orders-db; SLO 99.95% missed\n",
             Write(
                 TextDetail.Normal,
                 With(assessment, answer with { EntryPoints = [.. answer.EntryPoints.Select(e => e with { IsStated = true })] })
@@ -58,7 +58,7 @@ public sealed class AvailabilityTableTests
         var assessment = Estimated();
         var answer = assessment.Targets[0].Availability!;
         Assert.Contains(
-            "  catalogue                no figure: nothing is known that it needs\n",
+            "  catalogue                not computed: none of its dependencies is known\n",
             Write(
                 TextDetail.Normal,
                 With(

@@ -27,24 +27,26 @@ public sealed class FirstScreenTests
         };
 
     [Fact]
-    public void It_says_what_stops_first_then_where_and_what_to_do_then_what_to_ask_next() =>
+    public void It_shows_the_result_then_the_services_then_the_findings_then_the_next_commands() =>
         Assert.Equal(
             """
-            shop, as Kubernetes deploys it   0 projects, 1 manifest, all read and linked
+            shop: 1 single point of failure (1 error)
+            Analyzed: Kubernetes, 2 services, coverage 100%
 
-              checkout   stops without its one instance
-              catalogue  survives the loss of any one part
+              catalogue  service  no single point of failure
+              checkout   service  requires orders-db
 
-            ✖ orders-db  PostgreSQL, 1 instance  deploy/orders-db.yaml:12  run a standby with automatic failover
+            ✖ orders-db  PostgreSQL, 1 instance  deploy/orders-db.yaml:12
+                Takes down checkout. Fix: run a standby with automatic failover.
 
-            spof explain orders-db · spof fail orders-db · spof scan -v normal
+            Next: spof explain orders-db · spof fail orders-db · spof scan -o report.html
 
             """,
             Write(Known(Sample.Assessment()))
         );
 
     [Fact]
-    public void Nothing_is_called_surviving_where_an_unread_format_deploys_the_system()
+    public void No_service_gets_an_all_clear_when_an_unread_format_deploys_the_system()
     {
         var assessment = With(Known(Sample.Assessment()), t => t with { Kind = TargetKind.Code });
         var unread = new Gap(new SourcePosition("infra", 1), "not read by this version: Terraform")
@@ -53,21 +55,52 @@ public sealed class FirstScreenTests
             Files = 14,
         };
         var text = Write(assessment with { System = assessment.System with { Gaps = [unread] } });
+        Assert.StartsWith("shop: inconclusive, ", text, StringComparison.Ordinal);
         Assert.Contains(
-            ", 36 % known: no verdict\n\n  Terraform deploys this system (infra, 14 files), and this version does not read it.\n  What mends it: spof doctor\n",
+            "coverage 36%. Details: spof doctor\nNot read: Terraform in infra, which deploys this system\n",
             text,
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain("survives", text, StringComparison.Ordinal);
-        Assert.Contains("checkout  stops without", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
+        Assert.Contains("catalogue  service  unknown: production deployment\n", text, StringComparison.Ordinal);
+        Assert.Contains("checkout   service  requires orders-db", text, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void An_entry_point_whose_losses_were_not_tried_out_is_called_so()
+    public void A_service_with_an_unresolved_call_gets_no_all_clear()
     {
-        var assessment = Known(Sample.Assessment());
-        Assert.Contains("catalogue  was not judged\n", Write(assessment with { Targets = [] }), StringComparison.Ordinal);
+        var call = new UnlinkedEndpoint("prices", "no such host", Sample.Workload("catalogue").Id, [], []);
+        var text = Write(With(Known(Sample.Assessment()), t => t with { Unlinked = [call] }));
+        Assert.Matches(@"catalogue  service  .*prices", text);
+        Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void An_accepted_single_point_of_failure_is_no_all_clear()
+    {
+        var acceptance = new Acceptance(
+            AcceptanceState.Accepted,
+            "team",
+            "planned",
+            new DateOnly(2027, 3, 31),
+            null,
+            new SourcePosition(".spof/risks.yml", 1)
+        );
+        var assessment = Known(Sample.Assessment(Sample.Finding() with { Acceptance = acceptance }));
+        Assert.StartsWith("shop: 1 accepted single point of failure\n", Write(assessment), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "shop: no single point of failure\n",
+            Write(assessment with { Findings = [] }),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData(new[] { Mode.Read, Mode.Write }, "Takes down checkout.")]
+    [InlineData(new[] { Mode.Write }, "Blocks the writes of checkout.")]
+    [InlineData(new[] { Mode.Start }, "Blocks the startup of checkout.")]
+    public void The_impact_names_the_operations_that_fail(Mode[] modes, string impact) =>
+        Assert.Contains(impact, Write(Sample.Assessment(Sample.Finding() with { Modes = [.. modes] })), StringComparison.Ordinal);
 
     [Theory]
     [InlineData(80)]
@@ -87,7 +120,12 @@ public sealed class FirstScreenTests
         ];
         var text = Write(Known(Sample.Assessment(findings)), new Screen(width, HasColour: false));
         Assert.All(text.Split('\n'), line => Assert.True(line.Length <= width, line));
-        Assert.Contains("/orders-db.yaml:12  add a standby", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "  deploy/orders-db.yaml:12\n    Takes down checkout. Fix: add a standby",
+            text,
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain('…', text);
     }
 
     [Fact]
@@ -100,48 +138,30 @@ public sealed class FirstScreenTests
     }
 
     [Fact]
-    public void Entry_points_that_stop_with_the_same_share_a_line_where_there_are_many()
+    public void Services_that_do_not_fit_are_counted()
     {
-        var assessment = Known(Sample.Assessment());
-        var entries = Enumerable
-            .Range(1, 40)
-            .Select(i => new EntryPoint
+        Component[] workloads = [.. Enumerable.Range(1, 40).Select(i => Sample.Workload($"web-{i}"))];
+        var entryPoints = workloads.Select(w => new EntryPoint
+        {
+            Id = w.Id,
+            Name = w.Name,
+            Kind = EntryPointKind.Ingress,
+            ComponentId = w.Id,
+        });
+        var assessment = With(Known(Sample.Assessment()), t =>
+            t with
             {
-                Id = $"route-{i}",
-                Name = $"route-{i}",
-                Kind = EntryPointKind.Ingress,
-                ComponentId = "web",
-            });
-        var answers = Enumerable
-            .Range(1, 40)
-            .Select(i => new EntryPointAssessment
-            {
-                EntryPointId = $"route-{i}",
-                Mode = Mode.Read,
-                CutSets =
-                    i % 2 == 0
-                        ? []
-                        :
-                        [
-                            new CutSet(
-                                [new FailureEvent(FailureClass.Instance, "k8s:shop/StatefulSet/orders-db")],
-                                Verdict.Certain,
-                                [],
-                                []
-                            ),
-                        ],
-            });
-        var text = Write(
-            With(assessment, t => t with { EntryPoints = [.. entries] }) with
-            {
-                Targets = [new TargetAssessment { TargetId = "k8s", EntryPoints = [.. answers] }],
+                Components = [.. t.Components, .. workloads],
+                EntryPoints = [.. t.EntryPoints, .. entryPoints],
             }
         );
-        Assert.Contains(
-            "  route-1 and 19 more  stops reading, without orders-db\n  route-2 and 19 more  survives the loss of any one part\n",
-            text,
-            StringComparison.Ordinal
-        );
+
+        var lines = Write(assessment).TrimEnd().Split('\n');
+
+        var shown = lines.Count(line => line.Contains("  service  ", StringComparison.Ordinal));
+        Assert.Equal(24, lines.Length);
+        Assert.Contains($"  {42 - shown} more services: spof routes", lines);
+        Assert.Contains(lines, line => line.StartsWith("✖ orders-db", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -12,31 +12,29 @@ public sealed class TextReportTests
     }
 
     [Fact]
-    public void A_finding_tells_what_stops_what_does_not_where_it_stands_and_what_to_do()
+    public void The_report_shows_the_services_and_each_finding_with_its_evidence_and_fix()
     {
         var text = Write(Sample.Assessment());
         Assert.Equal(
             """
-            shop, as Kubernetes deploys it   0 projects, 1 manifest, 83 % known
+            shop: 1 single point of failure (1 error)
+            Analyzed: Kubernetes, 2 services, coverage 83%. Details: spof doctor
+            Invalid input: deploy/broken.yaml:3: The document is broken
+            1 unresolved address: ordrs-db
 
-              1 address leads to nothing that was read: ordrs-db.
-              1 input is broken: deploy/broken.yaml:3: The document is broken.
-              What mends it: spof doctor
-
-              checkout   stops without its one instance
-              catalogue  survives the loss of any one part
+              catalogue  service  no single point of failure
+              checkout   service  requires orders-db
 
             ERROR  orders-db  (PostgreSQL, 1 instance)                              SPOF7001
-                   stops: checkout
-                   not stopped: catalogue
+                   'orders-db' runs 1 instance. If it fails, checkout is down.
                    code      src/Orders/Program.cs:21  AddNpgsqlDataSource("orders")
                    config    deploy/orders.yaml:7      ConnectionStrings__Orders
                    manifest  deploy/orders-db.yaml:12  replicas: 1
                    fix       Run a standby with automatic failover.
-                   accept    .spof/risks.yml: - { finding: 01234567, owner: …, reason: …, until: … }
+                   accept    spof risk accept 01234567 --owner WHO --reason WHY --until DATE
                              spof explain 01234567
 
-            Coverage 83 %: 1 endpoint not linked, 0 values unknown, 1 input not read
+            Coverage 83%: 1 endpoint unresolved, 0 values unknown, 1 input not read
 
             """,
             text
@@ -67,15 +65,15 @@ public sealed class TextReportTests
         Assert.Equal(
             isTold,
             text.Contains(
-                "What goes with one of these\n       bad change of  web:1: stops checkout\n\n",
+                "Blast radius of shared causes\n       bad deployment web:1: takes down checkout\n\n",
                 StringComparison.Ordinal
             )
         );
-        Assert.Equal(isTold, text.Contains("What goes with", StringComparison.Ordinal));
+        Assert.Equal(isTold, text.Contains("Blast radius", StringComparison.Ordinal));
     }
 
     [Fact]
-    public void The_fix_of_a_finding_says_what_it_wins()
+    public void The_fix_of_a_finding_says_what_it_saves()
     {
         const string Node = "k8s:shop/StatefulSet/orders-db";
         var advice = new Advice
@@ -100,7 +98,7 @@ public sealed class TextReportTests
         Assert.Contains(
             """
                    fix       Run a standby with automatic failover.
-                   wins      about 40 hours a year for checkout, by standby:orders-db; also removes
+                   saves     about 40 hours a year for checkout (standby:orders-db); also resolves
                              k8s:shop/StatefulSet/queue
 
             """,
@@ -121,6 +119,7 @@ public sealed class TextReportTests
             Text = "Add a standby.",
             Caution = "Not on the same host.",
             Keeps = [Checkout],
+            Services = Sample.Finding().Services,
             Effect = new ChangeEffect
             {
                 Removes = ["k8s:shop/StatefulSet/orders-db"],
@@ -136,8 +135,7 @@ public sealed class TextReportTests
         };
         Assert.Contains(
             """
-                   Best change: Add a standby. Then checkout goes on when an instance of 'orders-db' is lost.
-                   All changes: spof advise
+                   Fix first: orders-db. With a standby, checkout survives its failure. All fixes: spof advise
 
             """,
             Write(assessment),
@@ -146,17 +144,20 @@ public sealed class TextReportTests
     }
 
     [Fact]
-    public void Of_many_entry_points_that_go_on_the_rest_is_counted() =>
+    public void A_long_list_of_affected_services_ends_with_a_count()
+    {
+        var services = Enumerable.Range(1, 42).Select(i => new ServiceImpact { ServiceId = $"s{i}", Name = $"s{i}" });
         Assert.Contains(
-            "not stopped: catalogue and 41 more\n",
-            Write(Sample.Assessment(Sample.Finding() with { SurvivesCount = 42 })),
+            "affects   s1, s2, s3, s4, s5, s6, s7, s8, s9, s10 and 32 more\n",
+            Write(Sample.Assessment(Sample.Finding() with { Services = [.. services] })),
             StringComparison.Ordinal
         );
+    }
 
     [Fact]
     public void What_is_left_out_is_said_with_the_reason() =>
         Assert.Contains(
-            "       left out  What to change was not asked for.\n",
+            "       skipped   What to change was not asked for.\n",
             Write(
                 Sample.Assessment() with
                 {
@@ -190,24 +191,14 @@ public sealed class TextReportTests
     )
     {
         var text = Write(With(Sample.Assessment(), t => t with { Role = role, Unreached = [t.Components[0].Id] }), detail);
-        Assert.Equal(
-            isTold,
-            text.Contains(
-                "  No entry point is known to need orders-db: what leads there was not found.\n",
-                StringComparison.Ordinal
-            )
-        );
+        Assert.Equal(isTold, text.Contains("No caller found for orders-db\n", StringComparison.Ordinal));
     }
 
     [Fact]
     public void A_target_without_entry_points_says_that_nothing_was_judged()
     {
         var text = Write(With(Sample.Assessment(), t => t with { EntryPoints = [], Unreached = [t.Components[0].Id] }));
-        Assert.Contains(
-            "  No entry point was found: name one under 'entryPoints' in spof.yml.\n\n",
-            text,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("No entry point was found. Add one under 'entryPoints' in spof.yml.\n\n", text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -228,7 +219,7 @@ public sealed class TextReportTests
     [InlineData("SPOF7001", FailureClass.ThirdParty, "host:api.stripe.com", "src/Orders/Program.cs:21")]
     [InlineData("SPOF7001", FailureClass.Instance, "host:db.corp.internal", "src/Orders/Program.cs:21")]
     [InlineData("SPOF4001", null, "code:Orders/CartStore", "src/Orders/Program.cs:21")]
-    public void In_one_line_a_finding_points_at_what_a_person_would_change(
+    public void On_the_first_screen_a_finding_points_at_what_a_person_would_change(
         string rule,
         FailureClass? failureClass,
         string node,
@@ -236,11 +227,7 @@ public sealed class TextReportTests
     )
     {
         var finding = Sample.Finding(rule) with { Class = failureClass, NodeId = node };
-        Assert.Contains(
-            $"  {place}  run a standby with automatic failover\n",
-            Write(Sample.Assessment(finding), TextDetail.Minimal),
-            StringComparison.Ordinal
-        );
+        Assert.Contains($"  {place}\n", Write(Sample.Assessment(finding), TextDetail.Minimal), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -252,30 +239,15 @@ public sealed class TextReportTests
             TextDetail.Detailed
         );
         Assert.Contains("not deployed  Tools (code:Tools)", text, StringComparison.Ordinal);
-        Assert.Contains(": 0 endpoints not linked", text, StringComparison.Ordinal);
-        Assert.DoesNotContain("not linked  ", text, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Modes_are_named_when_they_are_not_plainly_read_and_write()
-    {
-        Assert.Contains(
-            "stops: checkout (start)",
-            Write(Sample.Assessment(Sample.Finding() with { Modes = [Mode.Start] })),
-            StringComparison.Ordinal
-        );
-        Assert.Contains(
-            "stops: checkout (write)",
-            Write(Sample.Assessment(Sample.Finding() with { Modes = [Mode.Write] })),
-            StringComparison.Ordinal
-        );
+        Assert.Contains(": 0 endpoints unresolved", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("unresolved  ", text, StringComparison.Ordinal);
     }
 
     [Fact]
     public void Notes_are_counted_and_shown_only_in_detail()
     {
         var assessment = Sample.Assessment(Sample.Finding("SPOF7002", FindingLevel.Note));
-        Assert.Contains("1 note more (SPOF7002 1)", Write(assessment), StringComparison.Ordinal);
+        Assert.Contains("1 note (SPOF7002 1)", Write(assessment), StringComparison.Ordinal);
         Assert.DoesNotContain("NOTE ", Write(assessment), StringComparison.Ordinal);
         Assert.Contains("NOTE ", Write(assessment, TextDetail.Detailed), StringComparison.Ordinal);
     }
@@ -286,7 +258,7 @@ public sealed class TextReportTests
         var assessment = Sample.Assessment();
         var note = new Gap(new SourcePosition("override.yml", 1), "Compose: not used", GapKind.Note);
         var text = Write(assessment with { System = assessment.System with { Gaps = [note] } }, TextDetail.Detailed);
-        Assert.Contains("noted       override.yml:1: Compose: not used\n", text, StringComparison.Ordinal);
+        Assert.Contains("note        override.yml:1: Compose: not used\n", text, StringComparison.Ordinal);
         Assert.Contains(", 0 inputs not read\n", text, StringComparison.Ordinal);
     }
 
@@ -333,7 +305,7 @@ public sealed class TextReportTests
             ),
         };
         var text = Write(Sample.Assessment(accepted, Sample.Finding(level: FindingLevel.None)));
-        Assert.Contains("  checkout   stops without its one instance (accepted)\n", text, StringComparison.Ordinal);
+        Assert.Contains("  checkout   service  requires orders-db (accepted)\n", text, StringComparison.Ordinal);
         Assert.DoesNotContain("ERROR", text, StringComparison.Ordinal);
     }
 
@@ -388,16 +360,12 @@ public sealed class TextReportTests
             );
 
         Assert.Contains(
-            "  1 input is broken: compose.yaml:1: YAML: syntax error.\n  What mends it: spof doctor\n",
+            "Details: spof doctor\nInvalid input: compose.yaml:1: YAML: syntax error\n",
             With(1),
             StringComparison.Ordinal
         );
-        Assert.Contains(
-            "  7 inputs are broken: compose.yaml:1: YAML: syntax error. And 6 more.\n",
-            With(7),
-            StringComparison.Ordinal
-        );
-        Assert.DoesNotContain("broken", With(0), StringComparison.Ordinal);
+        Assert.Contains("Invalid input: compose.yaml:1: YAML: syntax error (and 6 more)\n", With(7), StringComparison.Ordinal);
+        Assert.DoesNotContain("Invalid input", With(0), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -410,7 +378,7 @@ public sealed class TextReportTests
         };
         var text = Write(assessment with { System = assessment.System with { Targets = [target] } }, TextDetail.Detailed);
         Assert.Contains(
-            "not known   k8s:shop/Service/db: no workload carries the labels (db.yaml:4)\n",
+            "unknown     k8s:shop/Service/db: no workload carries the labels (db.yaml:4)\n",
             text,
             StringComparison.Ordinal
         );
@@ -465,11 +433,11 @@ public sealed class TextReportTests
         );
 
         Assert.Contains(
-            "C# 1 project by --exact, 1 project from source (1 because the SDK cannot evaluate the project), 20 files; 9 calls that may reach another service: 7 bound, 1 told by name, 1 not understood; 9 of 10 endpoints resolved; packages: 1 by assemblies that spof brings, 1 not found",
+            "C# 1 project by --exact, 1 project from source (1 because the SDK cannot evaluate the project), 20 files; 9 calls that may be remote: 7 bound, 1 matched by name, 1 unresolved; 9 of 10 endpoints resolved; packages: 1 from bundled reference assemblies, 1 not found",
             text,
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain("not understood", Write(Sample.WithProjects(), TextDetail.Normal), StringComparison.Ordinal);
-        Assert.DoesNotContain("understood", Write(Sample.Assessment(), TextDetail.Detailed), StringComparison.Ordinal);
+        Assert.DoesNotContain("may be remote", Write(Sample.WithProjects(), TextDetail.Normal), StringComparison.Ordinal);
+        Assert.DoesNotContain("may be remote", Write(Sample.Assessment(), TextDetail.Detailed), StringComparison.Ordinal);
     }
 }
