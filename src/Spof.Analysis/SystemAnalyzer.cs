@@ -119,7 +119,7 @@ public static class SystemAnalyzer
             ? finding with
             {
                 Advice = best.Id,
-                Fix = $"{best.Text} {best.Caution}".TrimEnd(),
+                Fix = $"{best.Text} {best.Caution} {finding.Properties.GetValueOrDefault(CapacityFindings.Overloads)}".TrimEnd(),
             }
             : finding;
 }

@@ -7,7 +7,7 @@ namespace Spof.Analysis.Tests;
 
 public sealed class AdviceTests
 {
-    private static SystemBuilder Shop() =>
+    private static SystemBuilder Shop(int tier = 0) =>
         new SystemBuilder()
             .Component("web", 3)
             .Component(Stated(Made("api"), 99.5))
@@ -16,7 +16,7 @@ public sealed class AdviceTests
             .Needs("web", "api")
             .Needs("api", "db")
             .Needs("api", "host:pay.example.com")
-            .Entry("web", 0);
+            .Entry("web", tier);
 
     private static Advice[] Of(SystemBuilder system) => [.. system.Analyse().Targets[0].Advice];
 
@@ -26,8 +26,16 @@ public sealed class AdviceTests
     public void Each_single_point_of_failure_gets_the_fixes_of_its_kind() =>
         Assert.Equal(
             ["fallback:pay.example.com", "replica:api", "second-provider:pay.example.com", "standby:db"],
-            Of(Shop()).Select(a => a.Id).Order()
+            Of(Shop(tier: 1)).Select(a => a.Id).Order()
         );
+
+    [Fact]
+    public void A_fix_that_raises_a_new_warning_is_not_advised()
+    {
+        // Two providers are a double failure, and SPOF7002 is a warning only for tier 0.
+        Assert.Contains(Of(Shop(tier: 1)), a => a.Kind == FixKind.SecondProvider);
+        Assert.DoesNotContain(Of(Shop(tier: 0)), a => a.Kind == FixKind.SecondProvider);
+    }
 
     [Fact]
     public void A_standby_removes_the_store_and_leaves_the_pair_of_both_copies()
@@ -43,16 +51,16 @@ public sealed class AdviceTests
         Assert.Empty(Named(Shop(), "fallback:pay.example.com").Effect.LeavesPairs);
         Assert.Equal(
             ["pay.example.com", "a second provider for pay.example.com"],
-            Assert.Single(Named(Shop(), "second-provider:pay.example.com").Effect.LeavesPairs)
+            Assert.Single(Named(Shop(tier: 1), "second-provider:pay.example.com").Effect.LeavesPairs)
         );
     }
 
     [Theory]
-    [InlineData(ComponentKind.Database, false, "Give 'db' a persistent volume")]
-    [InlineData(ComponentKind.Broker, false, "Give 'db' a persistent volume")]
+    [InlineData(ComponentKind.Database, false, "Add a persistent volume, then ")]
+    [InlineData(ComponentKind.Broker, false, "Add a persistent volume, then ")]
     [InlineData(ComponentKind.Database, true, "Add a standby")]
     [InlineData(ComponentKind.Database, null, "Add a standby")]
-    [InlineData(ComponentKind.Cache, false, "Add a standby")]
+    [InlineData(ComponentKind.Cache, false, "Add a replica with automatic failover and persistence")]
     public void A_store_whose_data_ends_with_its_instance_needs_a_volume_first(ComponentKind kind, bool? hasVolume, string text)
     {
         var db = Made("db") with { Kind = kind, HasLastingVolume = hasVolume };
@@ -64,8 +72,8 @@ public sealed class AdviceTests
         );
         system.Role = TargetRole.Development;
         Assert.Equal(
-            text.StartsWith("Give", StringComparison.Ordinal),
-            system.Analyse().Findings[0].Fix.StartsWith("Give it a persistent volume first", StringComparison.Ordinal)
+            text.StartsWith("Add a persistent volume", StringComparison.Ordinal),
+            system.Analyse().Findings[0].Fix.StartsWith("Add a persistent volume", StringComparison.Ordinal)
         );
     }
 
@@ -111,17 +119,16 @@ public sealed class AdviceTests
             .Entry("shop", 0)
             .Entry("jobs", 3);
         var advice = Of(system);
-        Assert.Equal(
-            ["replica:gateway", "fallback:pay.example.com", "second-provider:pay.example.com"],
-            advice.Select(a => a.Id)
-        );
+        Assert.Equal(["replica:gateway", "fallback:pay.example.com"], advice.Select(a => a.Id));
         Assert.Equal(["entry:shop", "entry:search", "entry:jobs"], advice[0].Keeps);
         Assert.Equal(["entry:shop"], advice[1].Keeps);
         Assert.True(advice[0].Effect.WorthForCost < advice[1].Effect.WorthForCost);
     }
 
-    [Fact]
-    public void Without_an_error_the_worth_for_the_price_decides()
+    [Theory]
+    [InlineData(2, "replica:gateway")]
+    [InlineData(3, "fallback:pay.example.com")]
+    public void Fixes_of_warnings_follow_their_rank_and_fixes_of_notes_their_benefit_for_the_cost(int tier, string first)
     {
         var system = new SystemBuilder()
             .Component("gateway", kind: ComponentKind.Gateway)
@@ -129,8 +136,8 @@ public sealed class AdviceTests
             .Component(Route("shop"))
             .Needs("shop", "gateway")
             .Needs("shop", "host:pay.example.com")
-            .Entry("shop", 2);
-        Assert.Equal("fallback:pay.example.com", Of(system)[0].Id);
+            .Entry("shop", tier);
+        Assert.Equal(first, Of(system)[0].Id);
     }
 
     [Fact]
@@ -186,7 +193,13 @@ public sealed class AdviceTests
         var answer = system.Analyse().Targets[0];
         Assert.Equal(isAdvised, !answer.Advice.IsEmpty);
         Assert.Equal(isAdvised, answer.LeftOut.IsEmpty);
-        Assert.Equal(isAdvised, !system.Analyse().Findings.Single().Fix.StartsWith("Find out first", StringComparison.Ordinal));
+        Assert.Equal(
+            isAdvised,
+            !system
+                .Analyse()
+                .Findings.Single()
+                .Fix.StartsWith(Analysis.Findings.Fixes.UnconfirmedDependency.Change, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -263,7 +276,7 @@ public sealed class AdviceTests
             }
         );
         var advice = Named(system, "replica:api");
-        Assert.StartsWith("Move Carts._all to a shared store and then run two", advice.Text, StringComparison.Ordinal);
+        Assert.StartsWith("Move Carts._all to a shared store, then run two", advice.Text, StringComparison.Ordinal);
         Assert.Equal(PriceList.Default.Instance + PriceList.Default.Change, advice.Effect.Cost);
     }
 
@@ -324,7 +337,7 @@ public sealed class AdviceTests
         Assert.Equal(
             new LeftOut(
                 AnswerPart.Advice,
-                "What to change is not tried out, because the target has more than 3 components (4); 'spof advise' does it."
+                "Advice is skipped, because the target has more than 3 components (4). Run 'spof advise'."
             ),
             Assert.Single(answer.LeftOut)
         );
@@ -344,7 +357,7 @@ public sealed class AdviceTests
             system.Component($"s{i}").Needs("web", $"s{i}");
         }
 
-        Assert.EndsWith("and not for 5 more.", Assert.Single(system.Analyse().Targets[0].LeftOut).Text);
+        Assert.EndsWith("and omits 5 more.", Assert.Single(system.Analyse().Targets[0].LeftOut).Text);
     }
 
     [Theory]

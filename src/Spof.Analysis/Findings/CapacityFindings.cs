@@ -6,6 +6,9 @@ namespace Spof.Analysis.Findings;
 /// <summary>SPOF7010: what one loss leaves cannot carry the load. SPOF7011: the load moves on and overloads others.</summary>
 internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain evidence)
 {
+    /// <summary>Property that describes the overloaded components. It ends the fix, also when advice replaces the action.</summary>
+    public const string Overloads = "overloads";
+
     private const string Survivors = "SPOF7010";
     private const string Cascading = "SPOF7011";
     private readonly DeploymentTarget _target = analysis.Index.Target;
@@ -63,6 +66,7 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
                     )
                 );
         var isCascading = cascade.Steps.Any(s => !s.From.IsEmpty);
+        var details = DescribeDetails(cascade, component);
         var hit = cascade.Stops.ToHashSet(StringComparer.Ordinal);
         return new FindingDraft
         {
@@ -82,10 +86,11 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
             Witness = cascade.Witness,
             Confidence = confidence,
             Verdict = cascade.Verdict,
-            Fix = (isCascading ? Fixes.CascadingLoad : Fixes.Overload) + DescribeDetails(cascade, component),
+            Fix = (isCascading ? Fixes.CascadingLoad : Fixes.Overload) + " " + details,
             Discriminator = "capacity",
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("class", "capacity")
+                .Add(Overloads, details)
                 .Add("utilisation", cascade.Steps[0].Utilisation.ToString("0.####", CultureInfo.InvariantCulture)),
         }.In(analysis);
     }
@@ -109,7 +114,7 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
         var steps = cascade.Steps.Select(s =>
             $"'{evidence.ComponentOf(s.ComponentId)!.Name}' at {FormatLoad(s.Utilisation)} on {Messages.Instances(s.Instances)}"
         );
-        var details = $" Overloaded, in this order: {Phrases.List(steps)}.";
+        var details = $"Overloaded, in this order: {Phrases.List(steps)}.";
         if (cascade.Verdict != Verdict.Certain)
         {
             return details + " This assumes that the instances run at the target of their autoscaler.";

@@ -243,12 +243,12 @@ internal sealed class LossFindings
         var name = domain?.Name ?? nodeId[(nodeId.LastIndexOf('/') + 1)..];
         string[] deciding = [.. impacts.Told.Select(i => i.Cut.Witness[0]).Distinct()];
         var components = deciding.Select(c => $"'{_evidence.ComponentOf(c)!.Name}'").ToArray();
+        var subject = components is [var first, var second] ? $"{first} and {second}" : Phrases.List(components, most: 1);
         var verb = components.Length == 1 ? "depends" : "depend";
         return Build(
             new Lost(RuleOf(failureClass), failureClass, nodeId, name, impacts, FixOfDomain(failureClass, deciding))
             {
-                Message =
-                    $"{Phrases.List(components, most: components.Length == 2 ? 2 : 1)} {verb} on {WordOf(failureClass)} '{name}'.",
+                Message = $"{subject} {verb} on {WordOf(failureClass)} '{name}'.",
                 Failed = LostNodes.FromNodes(_analysis.Index, [new LostNode(nodeId)]).DownIn,
                 Placed = impact => PlacementEvidence(impact.Cut.Witness[0], failureClass),
                 Chain = PinnedTo(nodeId, deciding, impacts.Stopped),

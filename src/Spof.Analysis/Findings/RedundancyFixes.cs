@@ -70,6 +70,11 @@ internal sealed class RedundancyFixes(TargetIndex index, ProcessState state)
             { Kind: ComponentKind.Workload, Instances: { Min: 1, Max: > 1 } } => Fixes.LowerBound,
             { Kind: ComponentKind.Workload or ComponentKind.Gateway or ComponentKind.LoadBalancer }
                 when FindSharedDomain(component) == DomainKind.Zone => Fixes.ReplicasOverZones,
+            { Kind: ComponentKind.Workload or ComponentKind.Gateway or ComponentKind.LoadBalancer }
+                when index.Target.RunsAs == TargetKind.Compose => Fixes.GetSingleInstanceFix(component.Kind) with
+            {
+                Change = "Run two instances behind one address.",
+            },
             _ => Fixes.GetSingleInstanceFix(component.Kind),
         };
 

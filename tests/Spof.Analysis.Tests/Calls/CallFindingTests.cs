@@ -17,20 +17,21 @@ public sealed class CallFindingTests
         var finding = Assert.Single(Stacked().Found("SPOF7020"));
         Assert.Equal((FindingLevel.Warning, "orders", Confidence.VeryHigh), (finding.Level, finding.NodeId, finding.Confidence));
         Assert.Equal(
-            "When 'database' fails, one request of 'shop' can become 12 calls of it: 4 by 'shop' × 3 by 'orders'.",
+            "Retries multiply (4 by 'shop' × 3 by 'orders'). If 'database' fails, one request to 'shop' can cause 12 calls to it. "
+                + "Retry in one layer only.",
             finding.Message
         );
         Assert.Equal(["src/shop/Program.cs", "src/orders/Program.cs"], finding.Chain.Select(e => e.At.Path));
     }
 
     [Theory]
-    [InlineData(true, "A circuit breaker ends it after some failures.")]
-    [InlineData(null, "Whether a circuit breaker ends it is not known.")]
+    [InlineData(true, "A circuit breaker on this path stops the retries after some failures.")]
+    [InlineData(null, "It is unknown whether a circuit breaker stops the retries.")]
     public void A_breaker_or_one_that_may_be_there_makes_it_a_note(bool? hasBreaker, string end)
     {
         var finding = Assert.Single(Stacked(hasBreaker).Found("SPOF7020"));
         Assert.Equal(FindingLevel.Note, finding.Level);
-        Assert.EndsWith(end, finding.Message, StringComparison.Ordinal);
+        Assert.EndsWith(end, finding.Fix, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -82,11 +83,9 @@ public sealed class CallFindingTests
                 .Entry("admin")
                 .Found("SPOF7020")
         );
-        Assert.Equal(
-            "When 'database' fails, one request of 'shop' can become 16 calls of it: 4 by 'shop' × 4 by 'orders'. "
-                + "1 more dependency of 'orders' can be hit in the same way.",
-            finding.Message
-        );
+        Assert.Contains("one request to 'shop' can cause 16 calls", finding.Message, StringComparison.Ordinal);
+        Assert.Contains("The same applies to 1 more dependency of 'orders'.", finding.Fix, StringComparison.Ordinal);
+        Assert.Equal(["admin", "shop"], finding.Services.Select(s => s.Name));
     }
 
     [Fact]
@@ -117,7 +116,8 @@ public sealed class CallFindingTests
         );
         Assert.Equal((FindingLevel.Warning, "orders"), (finding.Level, finding.NodeId));
         Assert.Equal(
-            "'shop' waits 5 s for 'orders', which may wait 12 s (3 attempts of 4 s) for 'database': what it does after 5 s answers nobody.",
+            "'shop' times out on 'orders' after 5 s, but 'orders' can wait 12 s (3 attempts of 4 s) for 'database'. "
+                + "That work is wasted. Shorten the inner timeout.",
             finding.Message
         );
     }
@@ -177,7 +177,7 @@ public sealed class CallFindingTests
                 .Found("SPOF7021")
         );
         Assert.Equal(FindingLevel.Note, finding.Level);
-        Assert.Contains("(Npgsql Command Timeout is left at its default.)", finding.Message, StringComparison.Ordinal);
+        Assert.Contains("Npgsql Command Timeout has its default value.", finding.Fix, StringComparison.Ordinal);
 
         var both = CallSystems
             .Services("shop", "orders", "database")

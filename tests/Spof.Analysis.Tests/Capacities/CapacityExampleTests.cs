@@ -40,9 +40,7 @@ public sealed class CapacityExampleTests
 
         foreach (var finding in assessment.Findings)
         {
-            text.Append(
-                $"{finding.RuleId} {finding.Level.ToString().ToLowerInvariant(), -7} {finding.Message.Split(" What is left")[0]}\n"
-            );
+            text.Append($"{finding.RuleId} {finding.Level.ToString().ToLowerInvariant(), -7} {finding.Message}\n");
         }
 
         return text.ToString();

@@ -48,8 +48,13 @@ public sealed class CascadeTests
 
         Assert.Equal((FindingLevel.Warning, Verdict.Certain), (finding.Level, finding.Verdict));
         Assert.Equal(
-            "Losing 'a' stops the only entry point: shop. What is left cannot carry the load: 'b' gets 120 % on 1 instance, then 'c' gets 120 % on 1 instance.",
+            "Losing 'a' overloads 'b' (120% load). Then, shop is down. Size each alternative for the whole load, or shed load.",
             finding.Message
+        );
+        Assert.EndsWith(
+            "in this order: 'b' at 120% load on 1 instance, 'c' at 120% load on 1 instance.",
+            finding.Fix,
+            StringComparison.Ordinal
         );
         Assert.Contains(finding.Chain, e => e.Text == "capacity: max 100, load 80");
     }
@@ -101,17 +106,18 @@ public sealed class CascadeTests
         var finding = Assert.Single(findings);
         Assert.Equal(("SPOF7010", FindingLevel.Warning), (finding.RuleId, finding.Level));
         Assert.Equal(
-            "Losing one of 3 instances of 'api' stops 2 of 2 entry points: shop, admin. What is left cannot carry the load: 'api' gets 113 % on 2 instances.",
+            "Losing one of 3 instances of 'api' overloads the rest (113% load). Then, shop is down. Run 4 instances instead of 3.",
             finding.Message
         );
+        Assert.Equal(["entry:shop", "entry:admin"], finding.Stops);
         Assert.Equal(["api"], finding.Witness);
     }
 
     [Fact]
     public void What_is_overfull_before_the_loss_is_said_to_be() =>
         Assert.EndsWith(
-            "'api' gets 250 % on 1 instance. It is overfull before anything is lost: 125 %.",
-            Assert.Single(new SystemBuilder().Loaded("api", 2, 250, 100).Entry("api").Analyse().Findings).Message,
+            "It is already overloaded without a failure (125% load).",
+            Assert.Single(new SystemBuilder().Loaded("api", 2, 250, 100).Entry("api").Analyse().Findings).Fix,
             StringComparison.Ordinal
         );
 
@@ -124,7 +130,7 @@ public sealed class CascadeTests
 
         Assert.Equal(("SPOF7010", FindingLevel.Note, Verdict.Possible), (finding.RuleId, finding.Level, finding.Verdict));
         Assert.StartsWith(
-            "Losing one of 2 instances of 'web' may stop the only entry point: web.",
+            "Losing one of 2 instances of 'web' may overload the rest (160% load). Then, the service may be down.",
             finding.Message,
             StringComparison.Ordinal
         );
@@ -151,8 +157,8 @@ public sealed class CascadeTests
     }
 
     [Theory]
-    [InlineData(225, "Run 4 instances of 'api' instead of 3, so that the others carry the load without one.")]
-    [InlineData(450, "Run 6 instances of 'api' instead of 3, so that the others carry the load without one.")]
+    [InlineData(225, "Run 4 instances instead of 3.")]
+    [InlineData(450, "Run 6 instances instead of 3.")]
     public void The_advice_is_as_many_instances_as_bear_the_loss_of_one(decimal load, string text)
     {
         var advice = Assert.Single(new SystemBuilder().Loaded("api", 3, load, 100).Entry("api").Analyse().Targets[0].Advice);

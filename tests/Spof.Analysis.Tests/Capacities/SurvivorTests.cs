@@ -166,7 +166,7 @@ public sealed class SurvivorTests
             .Capacity!.Groups;
 
         Assert.Equal(
-            [("api", "no load is declared, and no autoscaler keeps one"), ("web", null)],
+            [("api", "no load is declared, and no autoscaler has a target"), ("web", null)],
             groups.Select(g => (g.ComponentId, g.UnknownReason))
         );
     }
@@ -178,7 +178,7 @@ public sealed class SurvivorTests
         var twice = Made("web") with { Instances = new Count(null, 3, "defined 2 times"), Capacity = Declared(50, 100) };
 
         Assert.Contains(
-            "state the capacity of its members",
+            "set the capacity of its members",
             Group(new SystemBuilder().Component(joined)).UnknownReason,
             StringComparison.Ordinal
         );

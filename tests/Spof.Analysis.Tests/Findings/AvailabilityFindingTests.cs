@@ -15,11 +15,11 @@ public sealed class AvailabilityFindingTests
         var finding = Assert.Single(Findings("SPOF7030", Target, PublishedAnswerTests.Stated(Made("orders-db"), 99.5)));
         Assert.Equal((FindingLevel.Warning, Verdict.Certain, "entry:shop"), (finding.Level, finding.Verdict, finding.NodeId));
         Assert.StartsWith(
-            "'shop' reaches at most 99.5 %, below its target of 99.95 %: 44 hours of downtime a year where 4.4 hours are allowed.",
+            "'shop' misses its SLO of 99.95%: 44 hours of downtime a year, 4.4 hours allowed.",
             finding.Message,
             StringComparison.Ordinal
         );
-        Assert.Contains("'orders-db' (44 hours)", finding.Message, StringComparison.Ordinal);
+        Assert.Contains("The main cause is 'orders-db'.", finding.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -43,12 +43,12 @@ public sealed class AvailabilityFindingTests
     public void An_estimate_that_nobody_has_measured_is_told_in_one_digit_unless_the_target_is_near()
     {
         Assert.StartsWith(
-            "'shop' is estimated to be below its target of 99.9999 %: about 10 minutes of downtime a year where 32 seconds are allowed. Most comes from 'orders-db' (about 10 minutes).",
+            "'shop' is estimated to miss its SLO of 99.9999%: about 10 minutes of downtime a year, 32 seconds allowed.",
             Assert.Single(Findings("SPOF7030", 99.9999, Made("orders-db"))).Message,
             StringComparison.Ordinal
         );
         Assert.Contains(
-            ": 9.5 minutes of downtime a year where 7.9 minutes are allowed.",
+            ": 9.5 minutes of downtime a year, 7.9 minutes allowed.",
             Assert.Single(Findings("SPOF7030", 99.9985, Made("orders-db"))).Message,
             StringComparison.Ordinal
         );
@@ -68,7 +68,8 @@ public sealed class AvailabilityFindingTests
         var finding = Assert.Single(Findings("SPOF7031", Target, PublishedAnswerTests.Stated(Made("orders-db"), 99.99)));
         Assert.Equal((FindingLevel.Note, "orders-db"), (finding.Level, finding.NodeId));
         Assert.Equal(
-            "'orders-db' is available for 99.99 % of the time, but 'shop' cannot do without it and needs 99.995 %: a tenth of what its target of 99.95 % allows.",
+            "'orders-db' has 99.99% availability. 'shop' requires it and needs 99.995% for its SLO of 99.95%. "
+                + "Add a fallback or redundancy.",
             finding.Message
         );
         Assert.Empty(Findings("SPOF7031", Target, PublishedAnswerTests.Stated(Made("orders-db"), 99.995)));
@@ -97,7 +98,7 @@ public sealed class AvailabilityFindingTests
             .Analyse(system, AnalysisOptions.Default, CancellationToken.None)
             .Findings.Single(f => f.RuleId == "SPOF7030");
         Assert.Equal([Mode.Write], finding.Modes);
-        Assert.StartsWith("Writing through 'shop' reaches at most", finding.Message, StringComparison.Ordinal);
+        Assert.StartsWith("'shop' misses its SLO of 99.95% for writes:", finding.Message, StringComparison.Ordinal);
     }
 
     private static SystemBuilder System(Component db) =>

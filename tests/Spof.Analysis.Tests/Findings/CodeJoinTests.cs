@@ -77,13 +77,9 @@ public sealed class CodeJoinTests
         var finding = Assert.Single(system.Analyse().Findings);
         Assert.Equal(("SPOF7001", FindingLevel.Error), (finding.RuleId, finding.Level));
         Assert.Equal(["entry:web"], finding.Stops);
-        Assert.EndsWith(
-            " A second instance would not see what it keeps in the process (CartStore._carts).",
-            finding.Message,
-            StringComparison.Ordinal
-        );
+        Assert.StartsWith("'cart' runs 1 instance and keeps state in memory.", finding.Message, StringComparison.Ordinal);
         Assert.StartsWith(
-            "Move CartStore._carts to a shared store and then run two instances",
+            "Move CartStore._carts to a shared store, then run two instances",
             finding.Fix,
             StringComparison.Ordinal
         );
@@ -120,7 +116,7 @@ public sealed class CodeJoinTests
     [Fact]
     public void With_several_instances_the_state_differs_between_them() =>
         Assert.Contains(
-            "runs 3 instances that each hold their own copy",
+            "runs 3 instances with in-memory state. Their results differ",
             WithState(3, true).Analyse().Findings.Single(f => f.RuleId == "SPOF7060").Message
         );
 

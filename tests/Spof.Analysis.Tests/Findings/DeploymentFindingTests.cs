@@ -36,9 +36,9 @@ public sealed class DeploymentFindingTests
     }
 
     [Theory]
-    [InlineData(1, "never lets its only instance", "Run two instances")]
-    [InlineData(3, "lets none of its instances", "State 'maxUnavailable: 1'")]
-    public void A_budget_that_blocks_every_drain_is_a_note_with_its_line(int instances, string told, string fix)
+    [InlineData(1, "Run two instances")]
+    [InlineData(3, "Set 'maxUnavailable: 1'")]
+    public void A_budget_that_blocks_every_drain_is_a_note_with_its_line(int instances, string fix)
     {
         var budget = Recreate with { Text = "minAvailable: 100%" };
         var system = new SystemBuilder()
@@ -47,7 +47,7 @@ public sealed class DeploymentFindingTests
 
         var finding = Assert.Single(Of(system, "SPOF7008"));
         Assert.Equal((FindingLevel.Note, budget), (finding.Level, finding.Chain[^1]));
-        Assert.Contains($"'api' (minAvailable: 100%) {told} go", finding.Message, StringComparison.Ordinal);
+        Assert.Contains("'api' (minAvailable: 100%) allows no eviction", finding.Message, StringComparison.Ordinal);
         Assert.StartsWith(fix, finding.Fix, StringComparison.Ordinal);
         Assert.Empty(finding.Stops);
     }

@@ -20,7 +20,7 @@ public sealed class DomainFindingTests
         );
         Assert.Equal("domain:host/h1", finding.NodeId);
         Assert.Equal(
-            "Losing host 'h1' stops the only entry point: web. It takes too many instances of 'web' with it.",
+            "'web' depends on host 'h1'. If that host fails, web is down. Spread the instances over hosts.",
             finding.Message
         );
     }
@@ -70,7 +70,11 @@ public sealed class DomainFindingTests
         var host = findings.Single(f => f.RuleId == "SPOF7003" && f.NodeId == "domain:host/h1");
         Assert.Equal(["entry:orders", "entry:web"], host.Stops.Order(StringComparer.Ordinal));
         Assert.Equal(["entry:help"], host.Survives);
-        Assert.StartsWith("Losing host 'h1' stops 2 of 3 entry points: ", host.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "'web' and 'db' depend on host 'h1'. If that host fails, orders, web, db are down.",
+            host.Message,
+            StringComparison.Ordinal
+        );
         Assert.Equal(["web"], host.Witness);
     }
 
@@ -185,8 +189,7 @@ public sealed class DomainFindingTests
             .Findings.Single();
         Assert.Equal(("SPOF7003", FindingLevel.Note, Verdict.Possible), (finding.RuleId, finding.Level, finding.Verdict));
         Assert.StartsWith(
-            "Losing one host or zone with several instances of 'web' may stop the only entry point: web. "
-                + "Nothing keeps them on different hosts or zones.",
+            "No rule keeps the instances of 'web' from sharing a host or zone. If that host fails, the service may be down.",
             finding.Message
         );
     }
@@ -211,10 +214,7 @@ public sealed class DomainFindingTests
             .Analyse()
             .Findings.Single();
         Assert.Equal(("SPOF7004", FindingLevel.Warning), (finding.RuleId, finding.Level));
-        Assert.StartsWith(
-            "Losing the zone that holds 2 of 3 instances of 'etcd' stops the only entry point: etcd.",
-            finding.Message
-        );
+        Assert.StartsWith("One zone holds 2 of 3 instances of 'etcd'. If that zone fails, the service is down.", finding.Message);
     }
 
     [Fact]
@@ -285,6 +285,7 @@ public sealed class DomainFindingTests
         Assert.Contains("several hosts", FixIn(TargetKind.Compose));
         Assert.Contains("on different hosts", FixIn(TargetKind.Kubernetes, 1));
         Assert.DoesNotContain("on different hosts", FixIn(TargetKind.Compose, 1));
+        Assert.Contains("Compose uses one host", FixIn(TargetKind.Compose, 1));
     }
 
     [Fact]

@@ -15,25 +15,19 @@ public sealed class LevelReasonTests
             .Findings.Single();
 
     [Theory]
-    [InlineData(0, Certainty.Declared, Phase.Request, FindingLevel.Error, "it certainly stops an entry point of tier 0")]
-    [InlineData(1, Certainty.Declared, Phase.Request, FindingLevel.Error, "it certainly stops an entry point of tier 1")]
-    [InlineData(2, Certainty.Declared, Phase.Request, FindingLevel.Warning, "no error, because the entry point is of tier 2")]
-    [InlineData(
-        0,
-        Certainty.Declared,
-        Phase.Startup,
-        FindingLevel.Warning,
-        "no error, because it only keeps an entry point from starting"
-    )]
-    [InlineData(0, Certainty.Inferred, Phase.Request, FindingLevel.Warning, "no error, because the confidence is medium")]
+    [InlineData(0, Certainty.Declared, Phase.Request, FindingLevel.Error, "it certainly takes down an entry point of tier 0")]
+    [InlineData(1, Certainty.Declared, Phase.Request, FindingLevel.Error, "it certainly takes down an entry point of tier 1")]
+    [InlineData(2, Certainty.Declared, Phase.Request, FindingLevel.Warning, "not an error, because the entry point has tier 2")]
+    [InlineData(0, Certainty.Declared, Phase.Startup, FindingLevel.Warning, "not an error, because it only blocks startup")]
+    [InlineData(0, Certainty.Inferred, Phase.Request, FindingLevel.Warning, "not an error, because the confidence is medium")]
     [InlineData(
         2,
         Certainty.Inferred,
         Phase.Request,
         FindingLevel.Warning,
-        "no error, because the entry point is of tier 2 and the confidence is medium"
+        "not an error, because the entry point has tier 2 and the confidence is medium"
     )]
-    [InlineData(3, Certainty.Declared, Phase.Request, FindingLevel.Note, "the entry point is of tier 3, the least critical")]
+    [InlineData(3, Certainty.Declared, Phase.Request, FindingLevel.Note, "the entry point has tier 3, the least critical")]
     public void A_single_point_of_failure_says_what_it_lacks_for_an_error(
         int tier,
         Certainty how,
@@ -59,7 +53,7 @@ public sealed class LevelReasonTests
             .Entry("web", 1)
             .Analyse()
             .Findings.Single();
-        Assert.Equal("it certainly stops an entry point of tier 1 (judged by 'web')", finding.LevelReason);
+        Assert.Equal("it certainly takes down an entry point of tier 1 (entry point 'web')", finding.LevelReason);
     }
 
     [Fact]
@@ -72,15 +66,12 @@ public sealed class LevelReasonTests
             .Entry("web")
             .Analyse()
             .Findings.First(f => f.RuleId == "SPOF7001");
-        Assert.Equal(
-            (FindingLevel.Note, "whether it stops anything depends on something unknown"),
-            (finding.Level, finding.LevelReason)
-        );
+        Assert.Equal((FindingLevel.Note, "the outage depends on an unknown value"), (finding.Level, finding.LevelReason));
     }
 
     [Theory]
-    [InlineData(0, FindingLevel.Warning, "a host is a warning at most, and this one stops an entry point of tier 0")]
-    [InlineData(2, FindingLevel.Note, "a host that stops an entry point of tier 2 is a note")]
+    [InlineData(0, FindingLevel.Warning, "a host failure is at most a warning, and this one takes down an entry point of tier 0")]
+    [InlineData(2, FindingLevel.Note, "a host failure that takes down an entry point of tier 2 is a note")]
     public void A_host_is_no_error(int tier, FindingLevel level, string reason)
     {
         var onOne = new Placement { Kind = DomainKind.Host, Shares = [new DomainShare("domain:host/h1", 2)] };
@@ -93,8 +84,12 @@ public sealed class LevelReasonTests
     }
 
     [Theory]
-    [InlineData(0, FindingLevel.Warning, "a pair is a warning at most, and this one stops an entry point of tier 0")]
-    [InlineData(1, FindingLevel.Note, "a pair that stops an entry point of tier 1 is a note")]
+    [InlineData(
+        0,
+        FindingLevel.Warning,
+        "a double failure is at most a warning, and this one takes down an entry point of tier 0"
+    )]
+    [InlineData(1, FindingLevel.Note, "a double failure that takes down an entry point of tier 1 is a note")]
     public void A_pair_is_no_error(int tier, FindingLevel level, string reason)
     {
         var finding = new SystemBuilder()

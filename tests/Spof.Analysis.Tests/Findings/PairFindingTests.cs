@@ -20,7 +20,7 @@ public sealed class PairFindingTests
             ("SPOF7002", FindingLevel.Warning, FailureClass.ThirdParty),
             (finding.RuleId, finding.Level, finding.Class!.Value)
         );
-        Assert.Equal("Losing 'a.example.com' and 'b.example.com' together stops the only entry point: web.", finding.Message);
+        Assert.StartsWith("'a.example.com' and 'b.example.com' can fail together. If both fail, web is down. ", finding.Message);
         Assert.Equal(["host:a.example.com", "host:b.example.com"], finding.Nodes);
         Assert.Equal("host:a.example.com+host:b.example.com", finding.NodeId);
     }
@@ -53,7 +53,11 @@ public sealed class PairFindingTests
             .Entry("db", 0)
             .Analyse()
             .Findings.Single(f => f.RuleId == "SPOF7002");
-        Assert.Equal("Losing two instances of 'db' stops reads of the only entry point: db.", finding.Message);
+        Assert.Equal([Mode.Read], finding.Modes);
+        Assert.StartsWith(
+            "'db' does not survive the failure of two instances. If both fail, the service is down. ",
+            finding.Message
+        );
         Assert.Equal("db", finding.NodeId);
     }
 

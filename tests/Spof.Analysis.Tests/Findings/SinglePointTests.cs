@@ -1,3 +1,4 @@
+using Spof.Analysis.Findings;
 using Spof.Model;
 using static Spof.Analysis.Tests.SystemBuilder;
 
@@ -28,11 +29,7 @@ public sealed class SinglePointTests
         Assert.Equal(["entry:help"], finding.NotKnown);
         Assert.Equal(["entry:news"], finding.Survives);
         Assert.Equal(1, finding.SurvivesCount);
-        Assert.EndsWith(
-            " Whether help goes on is not known: nothing shows where 'http://{tenant}' (src/help.cs:8) leads.",
-            finding.Message,
-            StringComparison.Ordinal
-        );
+        Assert.Equal(["web", "api"], finding.Services.Select(s => s.Name));
         Assert.Equal(["entry:help"], assessment.Targets[0].OpenCalls.Select(o => o.EntryPointId));
 
         var estimates = assessment
@@ -42,7 +39,7 @@ public sealed class SinglePointTests
         Assert.NotNull(estimates["entry:news"].Percent);
         Assert.Null(estimates["entry:help"].Percent);
         Assert.InRange(estimates["entry:help"].HighestPercent!.Value, 90, 99.99999);
-        Assert.Equal("nothing shows where 'http://{tenant}' leads", estimates["entry:help"].WhyNotExact);
+        Assert.Equal("the address of 'http://{tenant}' is unresolved", estimates["entry:help"].WhyNotExact);
     }
 
     [Fact]
@@ -51,7 +48,10 @@ public sealed class SinglePointTests
         var finding = Shop().Analyse().Findings.Single(f => f.NodeId == "orders-db");
         Assert.Equal("SPOF7001", finding.RuleId);
         Assert.Equal(FindingLevel.Error, finding.Level);
-        Assert.Equal("Losing 'orders-db' stops 2 of 3 entry points: checkout, orders.", finding.Message);
+        Assert.Equal(
+            "'orders-db' runs 1 instance. If it fails, checkout and orders are down. Add a standby with automatic failover.",
+            finding.Message
+        );
         Assert.Equal(["entry:checkout", "entry:orders"], finding.Stops);
         Assert.Equal(["entry:catalogue"], finding.Survives);
         Assert.Equal([Mode.Read, Mode.Write], finding.Modes);
@@ -135,8 +135,8 @@ public sealed class SinglePointTests
     }
 
     [Theory]
-    [InlineData(ReplicationStyle.Unknown, FindingLevel.Note, "Show that the instances replicate")]
-    [InlineData(ReplicationStyle.Sharded, FindingLevel.Error, "Lower the number of instances that are needed")]
+    [InlineData(ReplicationStyle.Unknown, FindingLevel.Note, "Configure replication, or set nodes[].failover")]
+    [InlineData(ReplicationStyle.Sharded, FindingLevel.Error, "Give each shard a replica")]
     public void Copies_that_may_not_replicate_ask_for_proof_and_shards_for_replicas(
         ReplicationStyle style,
         FindingLevel level,
@@ -198,10 +198,11 @@ public sealed class SinglePointTests
         );
         Assert.Equal((FindingLevel.Note, Verdict.Possible), (finding.Level, finding.Verdict));
         Assert.Equal(
-            "Losing 'web' may stop the only entry point: web. Not known: instances of 'web' (variable 'replicas' has no default).",
+            "The replica count of 'web' is unknown. If it fails, the service may be down. "
+                + "Set nodes[].replicas in spof.yml, and run at least two.",
             finding.Message
         );
-        Assert.Single(finding.Unknowns);
+        Assert.Equal("variable 'replicas' has no default", Assert.Single(finding.Unknowns).Reason);
     }
 
     [Fact]
@@ -235,7 +236,7 @@ public sealed class SinglePointTests
             .Entry("other")
             .Analyse()
             .Findings.Single();
-        Assert.Equal("Losing 'queue' stops writes of 1 of 2 entry points: web.", finding.Message);
+        Assert.StartsWith("'queue' runs 1 instance. If it fails, web cannot write. ", finding.Message);
     }
 
     [Fact]
@@ -250,13 +251,13 @@ public sealed class SinglePointTests
             .Findings.Single();
         Assert.Equal(("SPOF7001", FindingLevel.Warning), (finding.RuleId, finding.Level));
         Assert.Equal([Mode.Start], finding.Modes);
-        Assert.Equal("Losing 'cache' keeps the only entry point from starting: web.", finding.Message);
-        Assert.StartsWith("Let services start without 'cache'", finding.Fix);
+        Assert.StartsWith("'cache' runs 1 instance. If it fails, web cannot restart. ", finding.Message);
+        Assert.StartsWith("Let services start without it", finding.Fix);
     }
 
     [Theory]
-    [InlineData(ComponentKind.Workload, 1, 10, "Let 'web' never run fewer than two instances")]
-    [InlineData(ComponentKind.Workload, 1, 1, "Run two instances of 'web' on different hosts")]
+    [InlineData(ComponentKind.Workload, 1, 10, "Raise the minimum to two instances")]
+    [InlineData(ComponentKind.Workload, 1, 1, "Run two instances on different hosts")]
     [InlineData(ComponentKind.Database, 1, 3, "Add a standby")]
     public void Where_an_autoscaler_may_leave_one_instance_the_fix_is_its_minimum(
         ComponentKind kind,
@@ -287,24 +288,16 @@ public sealed class SinglePointTests
             .Analyse()
             .Findings.Single();
         Assert.Equal(FailureClass.ThirdParty, finding.Class);
-        Assert.Equal("Losing the third party 'api.example.com' stops the only entry point: web.", finding.Message);
-        Assert.StartsWith("Give callers of 'api.example.com' an answer that does not need it", finding.Fix);
+        Assert.StartsWith("The third party 'api.example.com' has no fallback. If it fails, web is down. ", finding.Message);
+        Assert.StartsWith("Add a fallback", finding.Fix);
     }
 
     /// <summary>A host that the Compose project or cluster only calls gets no second instance there.</summary>
     [Theory]
-    [InlineData("host:seatmap.corp.local", TargetKind.Compose, "Give callers")]
-    [InlineData("host:seatmap.corp.local", TargetKind.Kubernetes, "Give callers")]
-    [InlineData(
-        "compose:shop/seatmap",
-        TargetKind.Compose,
-        "Run two instances of 'compose:shop/seatmap' behind one address. On the one host of a Compose project"
-    )]
-    [InlineData(
-        "k8s:shop/Deployment/seatmap",
-        TargetKind.Kubernetes,
-        "Run two instances of 'k8s:shop/Deployment/seatmap' on different hosts."
-    )]
+    [InlineData("host:seatmap.corp.local", TargetKind.Compose, "Add a fallback")]
+    [InlineData("host:seatmap.corp.local", TargetKind.Kubernetes, "Add a fallback")]
+    [InlineData("compose:shop/seatmap", TargetKind.Compose, "Run two instances behind one address.")]
+    [InlineData("k8s:shop/Deployment/seatmap", TargetKind.Kubernetes, "Run two instances on different hosts.")]
     public void The_fix_of_a_service_depends_on_who_runs_it(string id, TargetKind target, string fix)
     {
         var findings = new SystemBuilder { Kind = target }
@@ -337,7 +330,7 @@ public sealed class SinglePointTests
         var finding = findings.Single(f => f.RuleId != "SPOF7002");
         Assert.Equal(("SPOF7006", FindingLevel.Error), (finding.RuleId, finding.Level));
         Assert.Equal(
-            "Losing the primary of 'db' stops writes of the only entry point until a person fails over (about 15 min): web.",
+            "'db' needs a manual failover (about 15 min). If the primary fails, web cannot write. Enable automatic failover.",
             finding.Message
         );
     }
@@ -353,7 +346,7 @@ public sealed class SinglePointTests
             .Analyse()
             .Findings.Single(f => f.RuleId != "SPOF7002");
         Assert.Equal("SPOF7001", finding.RuleId);
-        Assert.StartsWith("Losing the primary of 'db' stops writes", finding.Message);
+        Assert.StartsWith("'db' has no automatic failover. If the primary fails, web cannot write.", finding.Message);
     }
 
     [Fact]
@@ -372,7 +365,12 @@ public sealed class SinglePointTests
     public void The_fingerprint_ignores_lines_counts_and_messages()
     {
         var one = Shop().Analyse().Findings.Single(f => f.NodeId == "orders-db");
-        var other = Shop().Component("late").Entry("late").Analyse().Findings.Single(f => f.NodeId == "orders-db");
+        var other = Shop()
+            .Component("late")
+            .Needs("late", "orders")
+            .Entry("late")
+            .Analyse()
+            .Findings.Single(f => f.NodeId == "orders-db");
         Assert.NotEqual(one.Message, other.Message);
         Assert.Equal(one.Fingerprint, other.Fingerprint);
         Assert.Matches("^[0-9a-f]{16}$", one.Fingerprint);
@@ -411,7 +409,7 @@ public sealed class SinglePointTests
     }
 
     [Fact]
-    public void More_than_five_names_are_counted()
+    public void A_message_names_three_services_and_counts_the_rest()
     {
         var system = new SystemBuilder().Component("db");
         for (var i = 0; i < 7; i++)
@@ -420,18 +418,21 @@ public sealed class SinglePointTests
         }
 
         Assert.Equal(
-            "Losing 'db' stops 7 of 7 entry points: web0, web1, web2, web3, web4 and 2 more.",
+            "'db' runs 1 instance. If it fails, web0, web1, web2 and 4 more are down. Run two instances on different hosts.",
             system.Analyse().Findings.Single().Message
         );
     }
 
     [Fact]
-    public void Every_kind_of_component_has_a_fix_that_names_a_risk()
+    public void Every_kind_of_deployed_component_has_a_fix_with_a_caveat()
     {
-        var fixes = Enum.GetValues<ComponentKind>().Select(Analysis.Findings.Fixes.GetSingleInstanceFix).ToArray();
+        var fixes = Enum.GetValues<ComponentKind>().Except([ComponentKind.Route]).Select(Fixes.GetSingleInstanceFix).ToArray();
         Assert.All(fixes, f => Assert.EndsWith(".", f.Change));
         Assert.All(fixes, f => Assert.EndsWith(".", f.Caution));
-        Assert.True(fixes.Distinct().Count() >= fixes.Length - 1);
+        Assert.Equal(
+            [ComponentKind.Workload],
+            Enum.GetValues<ComponentKind>().Where(kind => Fixes.GetSingleInstanceFix(kind) == Fixes.Replicas)
+        );
     }
 
     private static SystemBuilder Shop() =>

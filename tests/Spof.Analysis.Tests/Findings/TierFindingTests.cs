@@ -14,7 +14,8 @@ public sealed class TierFindingTests
         var finding = Assert.Single(Findings(entryTier: 0, tier: 3));
         Assert.Equal((FindingLevel.Warning, "recommendations"), (finding.Level, finding.NodeId));
         Assert.Equal(
-            "'recommendations' is declared as tier 3, and shop (tier 0) stops without it: it may be away for longer than a critical entry point can bear.",
+            "'recommendations' has tier 3, but 'shop' (tier 0) requires it. It may be unavailable for longer than that tier allows. "
+                + "Add a fallback, or raise its tier.",
             finding.Message
         );
         Assert.Contains(finding.Chain, e => e.At == At);

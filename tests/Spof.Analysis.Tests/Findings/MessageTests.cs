@@ -1,0 +1,77 @@
+using Spof.Analysis.Findings;
+using Spof.Model;
+
+namespace Spof.Analysis.Tests.Findings;
+
+public sealed class MessageTests
+{
+    private const string Standby = " Add a standby with automatic failover.";
+
+    [Theory]
+    [InlineData(10, 3)]
+    [InlineData(40, 2)]
+    [InlineData(63, 1)]
+    [InlineData(150, 0)]
+    public void Long_names_are_counted_so_that_the_action_is_kept(int nameLength, int named)
+    {
+        string[] callers = [.. Enumerable.Range(0, 7).Select(i => $"web{i}".PadRight(nameLength, 'x'))];
+
+        var finding = Analyze("db", callers);
+
+        Assert.InRange(finding.Message.Length, 1, Finding.MaxMessageLength);
+        Assert.Equal(named, callers.Count(name => finding.Message.Contains(name, StringComparison.Ordinal)));
+        Assert.EndsWith((named == 0 ? "7 services" : $"and {7 - named} more") + " are down." + Standby, finding.Message);
+        Assert.Equal(callers, finding.Services.Select(s => s.Name));
+    }
+
+    [Fact]
+    public void The_details_of_the_action_are_omitted_before_the_action()
+    {
+        var details = new string('x', 150);
+        var finding = Analyze("db", "web") with
+        {
+            Message = "'db' runs 1 instance.",
+            Fix = $"Add a standby: {details}. Test it.",
+        };
+
+        Assert.Equal("'db' runs 1 instance. If it fails, web is down. Add a standby.", Messages.Complete(finding).Message);
+    }
+
+    [Fact]
+    public void An_action_that_cannot_fit_is_replaced_by_the_command_that_shows_it()
+    {
+        var finding = Analyze("db", "web") with { Message = "'db' runs 1 instance.", Fix = $"Move {new string('x', 180)}." };
+
+        Assert.Equal(
+            "'db' runs 1 instance. If it fails, web is down. 'spof explain' shows the fix.",
+            Messages.Complete(finding).Message
+        );
+    }
+
+    [Fact]
+    public void No_length_of_a_name_makes_a_message_too_long()
+    {
+        var finding = Analyze("db", "web", "admin");
+        for (var length = 1; length <= 253; length++)
+        {
+            var problem = $"'{new string('d', length)}' runs 1 instance.";
+
+            var message = Messages.Complete(finding with { Message = problem }).Message;
+
+            Assert.InRange(message.Length, 1, Finding.MaxMessageLength);
+            Assert.Equal(problem.Length <= Finding.MaxMessageLength, message.StartsWith(problem, StringComparison.Ordinal));
+            Assert.Equal(problem.Length > Finding.MaxMessageLength, message.EndsWith('…'));
+        }
+    }
+
+    private static Finding Analyze(string database, params string[] callers)
+    {
+        var system = new SystemBuilder().Component(database, kind: ComponentKind.Database);
+        foreach (var caller in callers)
+        {
+            system.Component(caller, 3).Needs(caller, database).Entry(caller);
+        }
+
+        return Assert.Single(system.Analyse().Findings);
+    }
+}
