@@ -56,14 +56,17 @@ public sealed class DependencyResolver
     {
         foreach (var walk in _walks.Value)
         {
-            foreach (var number in walk.FindRequired(start))
+            List<int> required = [.. walk.FindRequired(start)];
+            foreach (
+                var component in required.Select(number => _index.Components[number]).Where(c => c.Kind != ComponentKind.Route)
+            )
             {
-                var component = _index.Components[number];
-                if (component.Kind != ComponentKind.Route)
-                {
-                    yield return new(component.Name, component.Id, walk.Kind);
-                }
+                yield return new(component.Name, component.Id, walk.Kind);
+            }
 
+            // An unresolved address behind one alternative may lead to what another alternative requires.
+            foreach (var number in walk.Kind == DependencyKind.Possible ? walk.FindReachable(start) : required)
+            {
                 foreach (var (endpoint, use) in _unresolved[number])
                 {
                     if (GetKind(walk.Kind, use, _index.Background[number]) is { } kind)
@@ -104,7 +107,7 @@ public sealed class DependencyResolver
         /// <summary>Returns the components whose failure takes down the given one, nearest first.</summary>
         public IEnumerable<int> FindRequired(int component)
         {
-            var start = Graph.Mode == Mode.Read ? component : Graph.PrimaryOf[component];
+            var start = GetFunction(component);
             var direct = Reach(start, withAlternatives: false);
 
             // One of several alternatives is not required, but something that all of them require is.
@@ -113,6 +116,11 @@ public sealed class DependencyResolver
                 .Where(candidate => TakesDown(candidate, start));
             return direct.Concat(behindAlternatives);
         }
+
+        /// <summary>Returns the components that the given one depends on, alternatives included.</summary>
+        public List<int> FindReachable(int component) => Reach(GetFunction(component), withAlternatives: true);
+
+        private int GetFunction(int component) => Graph.Mode == Mode.Read ? component : Graph.PrimaryOf[component];
 
         private bool TakesDown(int component, int function)
         {

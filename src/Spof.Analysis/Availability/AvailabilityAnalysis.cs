@@ -112,17 +112,28 @@ internal sealed class AvailabilityAnalysis
             var favourable = new SystemFigures(FunctionGraphBuilder.Build(_index, mode, Reading.Favourable), _figures);
             var unfavourable = new SystemFigures(FunctionGraphBuilder.Build(_index, mode, Reading.Unfavourable), _figures);
 
+            // The estimate counts a dependency of unknown strength, so that knowing less never lowers the downtime.
+            var expected = _index.Target.Dependencies.Any(d => d.Strength == Strength.Unknown)
+                ? new SystemFigures(FunctionGraphBuilder.Build(_index, mode, Reading.Favourable, withUnknown: true), _figures)
+                : favourable;
+
             // Entry points of one component have one answer.
-            var known = new Dictionary<(int, int), EntryPointAvailability>();
+            var known = new Dictionary<(int, int, int), EntryPointAvailability>();
             var answers = new EntryPointAvailability[entryPoints.Length];
             foreach (var e in MostCriticalFirst())
             {
-                var tops = (favourable.Seen.TopOf(e), unfavourable.Seen.TopOf(e));
+                var tops = (favourable.Seen.TopOf(e), expected.Seen.TopOf(e), unfavourable.Seen.TopOf(e));
                 if (!known.TryGetValue(tops, out var answer))
                 {
                     answer =
                         _room > 0
-                            ? EstimateEntryPoint(entryPoints[e], mode, Solve(favourable, e), Solve(unfavourable, e))
+                            ? EstimateEntryPoint(
+                                entryPoints[e],
+                                mode,
+                                Solve(favourable, e),
+                                Solve(expected, e),
+                                Solve(unfavourable, e)
+                            )
                             : new EntryPointAvailability
                             {
                                 EntryPointId = entryPoints[e].Id,
@@ -163,17 +174,18 @@ internal sealed class AvailabilityAnalysis
         return Enumerable.Range(0, _index.Target.EntryPoints.Length).OrderBy(e => _index.Target.EntryPoints[e].Tier);
     }
 
-    private static EntryPointAvailability EstimateEntryPoint(
+    private EntryPointAvailability EstimateEntryPoint(
         EntryPoint entryPoint,
         Mode mode,
         SolvedEntryPoint favourable,
+        SolvedEntryPoint expected,
         SolvedEntryPoint unfavourable
     )
     {
         // Where all instances are needed, a domain that fails more often takes them together: one loss instead of several. So an end of the
         // figures is not always an end of the range.
-        var percent = Percent(favourable.Unavailability(f => f.Expected).Upper);
-        return new EntryPointAvailability
+        var percent = Percent(expected.Unavailability(f => f.Expected).Upper);
+        var estimate = new EntryPointAvailability
         {
             EntryPointId = entryPoint.Id,
             Mode = mode,
@@ -181,11 +193,41 @@ internal sealed class AvailabilityAnalysis
             HighestPercent = Math.Max(percent, Percent(favourable.Unavailability(f => f.Best).Lower)),
             LowestPercent = Math.Min(percent, Percent(unfavourable.Unavailability(f => f.Worst).Upper)),
             AtMostPercent = favourable.HasMeasured ? Percent(favourable.Unavailability(f => f.Measured).Lower) : null,
-            IsStated = favourable.IsStated,
-            WhyNotExact = favourable.WhyBounds ?? unfavourable.WhyBounds,
-            Shares = favourable.Shares,
+            IsStated = expected.IsStated,
+            WhyNotExact = expected.WhyBounds ?? favourable.WhyBounds ?? unfavourable.WhyBounds,
+            Shares = expected.Shares,
         };
+        return FindUnknownReplicaCount(expected) is { } name
+            ? estimate with
+            {
+                Percent = null,
+                LowestPercent = null,
+                WhyNotExact = $"the replica count of '{name}' is unknown",
+                Shares = [],
+            }
+            : estimate;
     }
+
+    /// <summary>
+    /// Returns the name of a deployed component in the tree whose replica count is unknown; null when there is none. The figure for a
+    /// service as a whole suits an external or managed one, but could be better than that of the single instance that may run.
+    /// </summary>
+    private string? FindUnknownReplicaCount(SolvedEntryPoint tree) =>
+        tree
+            .NodeIds.Select(_index.IndexOf)
+            .Where(number => number >= 0)
+            .Select(number => _index.Components[number])
+            .FirstOrDefault(c =>
+                c
+                    is {
+                        Instances.IsUnknown: true,
+                        Availability: null,
+                        Kind: not ComponentKind.ThirdParty,
+                        Cloud: not { IsManaged: true }
+                    }
+                && !c.Id.StartsWith("host:", StringComparison.Ordinal)
+            )
+            ?.Name;
 
     // A billionth of a percent is a third of a millisecond a year; further digits differ between machines.
     public static double Percent(double unavailability) => Math.Round(100 * (1 - unavailability), 9);

@@ -42,6 +42,9 @@ internal sealed class SolvedEntryPoint
     /// <summary>True when all figures are the user's.</summary>
     public bool IsStated { get; }
 
+    /// <summary>Ids of the components and domains whose failures are in the tree.</summary>
+    public IEnumerable<string> NodeIds => _tree.Events.Select(e => e.Failure.NodeId);
+
     /// <summary>Why there are only bounds; null when the answers are exact.</summary>
     public string? WhyBounds { get; }
 

@@ -7,7 +7,14 @@ internal static class FunctionGraphBuilder
     /// <param name="mode">Which function of the entry points is asked about.</param>
     /// <param name="reading">How unknown strength is read.</param>
     /// <param name="withSoft">True to let soft dependencies count as well: what is down then, and not without, is degraded.</param>
-    public static FunctionGraph Build(TargetIndex index, Mode mode, Reading reading, bool withSoft = false)
+    /// <param name="withUnknown">True to count dependencies of unknown strength under either reading.</param>
+    public static FunctionGraph Build(
+        TargetIndex index,
+        Mode mode,
+        Reading reading,
+        bool withSoft = false,
+        bool withUnknown = false
+    )
     {
         var count = index.Components.Length;
         var redundancy = new Redundancy[count];
@@ -38,7 +45,8 @@ internal static class FunctionGraphBuilder
         {
             var dependency = dependencies[d];
             var from = index.Dependencies.From(d);
-            if (from < 0 || !Counts(dependency, index.Background[from], mode, reading, withSoft))
+            var isIncluded = withSoft || (withUnknown && dependency.Strength == Strength.Unknown);
+            if (from < 0 || !Counts(dependency, index.Background[from], mode, reading, isIncluded))
             {
                 continue;
             }

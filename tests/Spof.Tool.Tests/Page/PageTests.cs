@@ -19,6 +19,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
 
     private static readonly string[] Views =
     [
+        "tab=services",
         "view=flow",
         $"view=flow&part={Database}&gone={Database}",
         "view=domains&gone=domain:zone/eu-west-1a",
@@ -107,13 +108,14 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         await using var page = await browser.NewPageAsync();
         await browser.OpenAsync(page, sample);
 
+        await TabToAsync(page, "Map");
         await TabToAsync(page, "orders-db");
-        await TabToAsync(page, "Make it disappear");
-        Assert.Equal("Without orders-db: 3 of 6 entry points stop.", await TextAsync(page, "[role=status]"));
+        await TabToAsync(page, "Simulate failure");
+        Assert.Equal("Without orders-db: 4 of 6 services are affected.", await TextAsync(page, "[role=status]"));
         await TabToAsync(page, "Add a standby");
         await browser.OpenAsync(page, sample, new Uri(page.Url).Fragment[1..]);
 
-        Assert.Equal("Without orders-db: 0 of 6 entry points stop.", await TextAsync(page, "[role=status]"));
+        Assert.Equal("Without orders-db: no service is affected.", await TextAsync(page, "[role=status]"));
     }
 
     [Theory]
@@ -124,8 +126,14 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         const string Defects = """
             () => {
               const cards = [...document.querySelectorAll('.card')].map(card => card.getBoundingClientRect());
+              const isBroken = word => {
+                const range = new Range();
+                range.selectNode(word);
+                return /^[a-z]+$/i.test(word.textContent) && range.getClientRects().length > 1;
+              };
               return [
                 ...document.documentElement.scrollWidth > innerWidth ? ['the page is too wide'] : [],
+                ...[...document.querySelectorAll('.card b')].flatMap(name => [...name.childNodes]).filter(isBroken).map(word => `broken: ${word.textContent}`),
                 ...[...document.querySelectorAll('button, td, code, h1, h2')].filter(e => e.scrollWidth > e.clientWidth + 1).map(e => `cut: ${e.textContent}`),
                 ...cards.filter((a, i) => cards.slice(0, i).some(b => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)).map(() => 'two boxes overlap'),
               ];
@@ -147,6 +155,43 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
     }
 
     [Fact]
+    public async Task It_opens_with_the_services_and_a_service_opens_to_its_routes()
+    {
+        await using var page = await browser.NewPageAsync();
+        await browser.OpenAsync(page, await Scanned.SampleAsync("FragileShop"));
+
+        await page.ClickAsync(".services summary");
+        await page.WaitForSelectorAsync(".routes li");
+
+        Assert.Equal("7 single points of failure, 2 other findings.", await TextAsync(page, "h1"));
+        Assert.Contains("orders3 routesrequires orders-db", await TextAsync(page, ".services summary"), StringComparison.Ordinal);
+        Assert.StartsWith("GET /ordersrequires orders-db", await TextAsync(page, ".routes li"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("FragileShop")]
+    [InlineData("ResilientShop")]
+    public async Task It_shows_each_service_in_the_state_that_fail_reports(string sample)
+    {
+        var assessment = await Scanned.SampleAsync(sample);
+        var target = assessment.System.JudgedTargets.Single();
+        await using var page = await browser.NewPageAsync();
+        await browser.OpenAsync(page, assessment);
+        foreach (var id in target.Components.Where(c => c.CanFail).Select(c => c.Id).Concat(target.Domains.Select(d => d.Id)))
+        {
+            await ShowAsync(page, $"gone={Uri.EscapeDataString(id)}");
+            var shown = await page.EvaluateExpressionAsync<string[]>(
+                "[...document.querySelectorAll('.states summary')].map(row => row.innerText.match(/^\\S+/)[0] + row.lastChild.textContent.replaceAll(' ', ''))"
+            );
+
+            var expected = WhatIf
+                .Lose(assessment.System, target.Id, [id])
+                .Services.Select(s => $"{s.Service.Name}{s.State}".ToLowerInvariant());
+            Assert.Equal(expected.Order(), shown.Order());
+        }
+    }
+
+    [Fact]
     public async Task It_prints_with_its_evidence()
     {
         await using var page = await browser.NewPageAsync();
@@ -162,7 +207,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         using var folder = new TemporaryFolder().With("Pulumi.yaml", "name: shop\nruntime: dotnet\n");
         await using var page = await browser.NewPageAsync();
         await browser.OpenAsync(page, await Scanned.FolderAsync(folder.Root));
-        Assert.StartsWith("No verdict", await TextAsync(page, "h1"), StringComparison.Ordinal);
+        Assert.StartsWith("Inconclusive", await TextAsync(page, "h1"), StringComparison.Ordinal);
     }
 
     [Fact]

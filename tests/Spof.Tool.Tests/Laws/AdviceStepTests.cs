@@ -1,0 +1,120 @@
+using Spof.Analysis;
+using Spof.Model;
+using Spof.Tool.Tests.Joins;
+
+namespace Spof.Tool.Tests.Laws;
+
+/// <summary>Advice and unknowns on real code, where the model alone cannot show whether they are right.</summary>
+public sealed class AdviceStepTests
+{
+    private const string Cookies = "builder.Services.AddAuthentication().AddCookie();";
+    private const string Page = "app.MapGet(\"/\", () => \"ok\");";
+    private const string Redis =
+        "builder.Services.AddSingleton<IConnectionMultiplexer>(_ => ConnectionMultiplexer.Connect(\"store:6379,abortConnect=false\"));";
+
+    [Fact]
+    public async Task Keys_in_the_process_are_moved_before_a_second_instance_is_added()
+    {
+        var advice = await GetAdviceAsync(new SmallSystem().Program("desk", Cookies, Page).Deploy("desk", 1), "desk");
+        var withoutFirstStep = await new SmallSystem().Program("desk", Cookies, Page).Deploy("desk", 2).FindingAsync("SPOF4004");
+
+        Assert.Equal("Move the Data Protection keys to a shared store, then run two instances on different hosts.", advice.Text);
+        Assert.Equal(FindingLevel.Warning, withoutFirstStep?.Level);
+    }
+
+    [Fact]
+    public async Task A_service_without_state_gets_a_second_instance_in_one_step()
+    {
+        var advice = await GetAdviceAsync(new SmallSystem().Program("desk", "", Page).Deploy("desk", 1), "desk");
+        var followed = await new SmallSystem().Program("desk", "", Page).Deploy("desk", 2).ScanAsync();
+
+        Assert.Equal("Run two instances on different hosts.", advice.Text);
+        Assert.DoesNotContain(followed.Findings, f => f.Level >= FindingLevel.Warning);
+    }
+
+    [Fact]
+    public async Task A_cache_that_only_some_routes_read_is_still_the_only_copy()
+    {
+        const string Basket =
+            "app.MapGet(\"/basket\", async (IConnectionMultiplexer redis) => (string?)await redis.GetDatabase().StringGetAsync(\"b\"));";
+        var system = new SmallSystem()
+            .Program("desk", Redis, Page + Basket, "", "StackExchange.Redis")
+            .Imports("desk", "StackExchange.Redis");
+
+        var advice = await GetAdviceAsync(system.Deploy("desk", 2).Deploy("store", 1, image: "redis:7"), "store");
+
+        Assert.Equal(FixKind.Standby, advice.Kind);
+        Assert.Contains("only copy", advice.Caution, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("stock", RouteState.Unknown)]
+    [InlineData("store", RouteState.Up)]
+    public async Task An_unresolved_HTTP_address_affects_only_its_route_and_only_when_a_service_fails(
+        string failed,
+        RouteState state
+    )
+    {
+        const string Client =
+            "builder.Services.AddHttpClient(\"tax\", c => c.BaseAddress = new Uri(builder.Configuration[\"Tax\"]!));";
+        const string Tax = "app.MapGet(\"/tax\", (IHttpClientFactory f) => f.CreateClient(\"tax\").GetStringAsync(\"/\"));";
+        var assessment = await new SmallSystem()
+            .Program("desk", Client, Page + Tax)
+            .Deploy("desk", 2)
+            .Deploy("stock", 1)
+            .Deploy("store", 1, image: "redis:7")
+            .ScanAsync();
+        var target = assessment.System.JudgedTargets.Single() with { Unreached = [] };
+
+        var result = WhatIf.Lose(assessment.System with { Targets = [target] }, target.Id, WhatIf.Find(target, failed));
+
+        var routes = result.Services.Single(s => s.Service.Name == "desk").Routes;
+        Assert.Equal([("GET /", RouteState.Up), ("GET /tax", state)], routes.Select(r => (r.Route.Name, r.State)).Order());
+    }
+
+    [Theory]
+    [InlineData("postgres:17", true)]
+    [InlineData("cockroachdb/cockroach", true)]
+    [InlineData("mysql:9", false)]
+    public async Task An_unresolved_PostgreSQL_address_cannot_lead_to_a_server_of_another_protocol(string image, bool isUnknown)
+    {
+        const string Source =
+            "builder.Services.AddSingleton(NpgsqlDataSource.Create(builder.Configuration.GetConnectionString(\"Orders\")!));";
+        const string Orders =
+            "app.MapGet(\"/orders\", (NpgsqlDataSource db) => db.CreateCommand(\"select 1\").ExecuteScalarAsync());";
+        var system = new SmallSystem().Program("desk", Source, Orders, "", "Npgsql").Imports("desk", "Npgsql");
+        var assessment = await system.Deploy("desk", 2).Deploy("store", 1, image: image).ScanAsync();
+        var target = assessment.System.JudgedTargets.Single() with { Unreached = [] };
+
+        var result = WhatIf.Lose(assessment.System with { Targets = [target] }, target.Id, WhatIf.Find(target, "store"));
+
+        Assert.Equal("PostgreSQL (ConnectionStrings:Orders)", target.Unlinked.Single().Describe());
+        Assert.Equal(isUnknown ? RouteState.Unknown : RouteState.Up, result.Services.Single(s => s.Service.Name == "desk").State);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_identity_provider_does_not_depend_on_the_clients_that_it_redirects_to(bool signsInThere)
+    {
+        const string SignIn =
+            "builder.Services.AddAuthentication().AddOpenIdConnect(o => o.Authority = builder.Configuration[\"LoginUrl\"]);";
+        var assessment = await new SmallSystem()
+            .Program("desk", signsInThere ? SignIn : "", Page, "", "Microsoft.AspNetCore.Authentication.OpenIdConnect")
+            .Program("login", "", Page)
+            .Deploy("desk", 2, SmallSystem.Variable("LoginUrl", "http://login"))
+            .Deploy("login", 2, SmallSystem.Variable("DeskUrl", "http://desk"))
+            .ScanAsync();
+
+        var mayCallClient = assessment
+            .System.JudgedTargets.Single()
+            .Dependencies.Any(d => d is { From: "code:login", Targets: ["code:desk"] });
+
+        Assert.Equal(!signsInThere, mayCallClient);
+    }
+
+    private static async Task<Advice> GetAdviceAsync(SmallSystem system, string component) =>
+        (await system.ScanAsync())
+            .Targets.SelectMany(t => t.Advice)
+            .Single(a => a.Id.EndsWith($":{component}", StringComparison.Ordinal));
+}

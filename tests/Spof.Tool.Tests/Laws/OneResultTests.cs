@@ -1,0 +1,143 @@
+using Spof.Analysis;
+using Spof.Model;
+using Spof.Reporting;
+
+namespace Spof.Tool.Tests.Laws;
+
+/// <summary>Law 1: the commands are views of one result. Law 4: the size of a system does not show in a message or on the screen.</summary>
+public sealed class OneResultTests
+{
+    private const int MostComponents = 40;
+
+    public static TheoryData<string, string> Subjects => LawSubjects.All;
+
+    [Theory]
+    [MemberData(nameof(Subjects))]
+    public async Task A_route_is_down_in_fail_exactly_when_routes_says_that_it_requires_the_component(string kind, string name)
+    {
+        foreach (var (system, target) in GetTargets(await LawSubjects.LoadAsync(kind, name)))
+        {
+            var resolver = new DependencyResolver(target);
+            foreach (var component in target.Components.Where(c => c.Kind != ComponentKind.Route).Take(MostComponents))
+            {
+                var result = WhatIf.Lose(system, target.Id, [component.Id]);
+                var requiring =
+                    from service in resolver.Services.Services
+                    from route in service.Routes
+                    where
+                        service.Id == component.Id
+                        || resolver
+                            .Resolve(service, route)
+                            .Any(d => d.ComponentId == component.Id && d.Kind == DependencyKind.Required)
+                    select $"{service.Id} {route.Name}";
+
+                // A route can also go down with a component that the failure overloads, and that is no dependency.
+                if (result.Overloads.IsEmpty)
+                {
+                    Assert.Equal(requiring.Distinct().Order(), GetRoutes(result, RouteState.Down));
+                }
+            }
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Subjects))]
+    public async Task A_route_is_down_in_fail_exactly_when_the_finding_about_the_component_names_it(string kind, string name)
+    {
+        foreach (var assessment in await LawSubjects.LoadAsync(kind, name))
+        {
+            var findings = assessment.JudgedFindings.Where(f =>
+                f is { RuleId: "SPOF7001", Verdict: Verdict.Certain, Modes: not [Mode.Start] }
+            );
+            foreach (var finding in findings.Where(f => !f.Properties.ContainsKey("onlyPrimary")).Take(MostComponents))
+            {
+                var result = WhatIf.Lose(assessment.System, finding.TargetId!, [finding.NodeId]);
+                var named =
+                    from impact in finding.Services
+                    let service = result.Services.Single(s => s.Service.Id == impact.ServiceId).Service
+                    from route in impact.IsWhole ? service.Routes.Select(r => r.Name) : impact.Routes.Concat(impact.Jobs)
+                    select $"{service.Id} {route}";
+
+                if (result.Overloads.IsEmpty)
+                {
+                    Assert.Equal(named.Distinct().Order(), GetRoutes(result, RouteState.Down));
+                }
+            }
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Subjects))]
+    public async Task A_route_is_unknown_only_if_it_uses_an_unresolved_address(string kind, string name)
+    {
+        foreach (var (system, target) in GetTargets(await LawSubjects.LoadAsync(kind, name)))
+        {
+            var resolver = new DependencyResolver(target);
+            foreach (
+                var component in target.Components.Where(c => c.CanFail && !target.Unreached.Contains(c.Id)).Take(MostComponents)
+            )
+            {
+                var unknown =
+                    from service in WhatIf.Lose(system, target.Id, [component.Id]).Services
+                    from route in service.Routes
+                    where route.State == RouteState.Unknown
+                    select resolver.Resolve(service.Service, route.Route);
+                Assert.All(unknown, dependencies =>
+                    Assert.Contains(dependencies, d => d is { ComponentId: null, Kind: >= DependencyKind.Possible })
+                );
+            }
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Subjects))]
+    public async Task The_screen_the_comment_and_the_gate_count_the_same_findings(string kind, string name)
+    {
+        foreach (var assessment in await LawSubjects.LoadAsync(kind, name))
+        {
+            using var comment = new StringWriter();
+            new MarkdownReport(assessment, new RunContext("1.0")).WriteSummary(comment);
+            var title = string.Join(' ', GetScreen(assessment).Take(2));
+            foreach (var (level, word) in new[] { (FindingLevel.Error, "error"), (FindingLevel.Warning, "warning") })
+            {
+                var count = assessment.OpenFindings.Count(f => f.Level == level);
+                var pattern = count == 0 ? $@"^(?!.*\d {word})" : $@"[( ]{count} {word}";
+                Assert.Matches(pattern, title);
+                Assert.Matches(pattern, comment.ToString().Split('\n')[1]);
+            }
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Subjects))]
+    public async Task Messages_and_the_first_screen_stay_within_their_size(string kind, string name)
+    {
+        foreach (var assessment in await LawSubjects.LoadAsync(kind, name))
+        {
+            Assert.All(assessment.Findings, finding => Assert.InRange(finding.Message.Length, 1, 200));
+            Assert.All(assessment.Findings, finding => Assert.DoesNotContain('…', finding.Message));
+
+            // The line of the gate is the 25th. Only a path, which has no space, may be wider than the screen.
+            var screen = GetScreen(assessment);
+            Assert.InRange(screen.Length, 1, 24);
+            Assert.All(screen, line => Assert.True(line.Length <= 100 || !line.Trim().Contains(' '), line));
+            Assert.All(screen, line => Assert.DoesNotContain('…', line));
+        }
+    }
+
+    private static string[] GetScreen(Assessment assessment)
+    {
+        using var text = new StringWriter { NewLine = "\n" };
+        new FirstScreen(text, assessment, Screen.None, NextCommands.Default).Write();
+        return text.ToString().TrimEnd('\n').Split('\n');
+    }
+
+    private static IEnumerable<(SystemModel System, DeploymentTarget Target)> GetTargets(Assessment[] assessments) =>
+        assessments.SelectMany(a => a.System.JudgedTargets, (a, target) => (a.System, target));
+
+    private static IEnumerable<string> GetRoutes(WhatIfResult result, RouteState state) =>
+        result
+            .Services.SelectMany(s => s.Routes.Where(r => r.State == state), (s, r) => $"{s.Service.Id} {r.Route.Name}")
+            .Distinct()
+            .Order();
+}
