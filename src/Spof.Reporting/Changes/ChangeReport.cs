@@ -37,11 +37,7 @@ public static partial class ChangeReport
             output.WriteLine(
                 $"{(change.Kind <= ChangeKind.Worse ? screen.Red(head) : change.Kind == ChangeKind.Gone ? screen.Green(head) : head)}  {screen.Faint(SafeText.MakeSafe($"{change.Now?.Place?.At}"))}".TrimEnd()
             );
-            output.WriteFilled(new string(' ', LabelWidth), ChangeText.Sentence(change, changes), screen.Width);
-            if (change is { Kind: <= ChangeKind.Worse, Now: { } finding })
-            {
-                output.WriteFilled(new string(' ', LabelWidth), finding.Fix, screen.Width);
-            }
+            output.WriteFilled(new string(' ', LabelWidth), DescribeWithFix(change, changes), screen.Width);
         }
 
         string[] rest =
@@ -51,6 +47,20 @@ public static partial class ChangeReport
         ];
         output.Write(rest.Length > 0 ? output.NewLine : "");
         Array.ForEach(rest, line => output.WriteFilled("", line, screen.Width));
+    }
+
+    /// <summary>Adds the fix to a new or worse finding. Its message usually has the action already, which is not repeated.</summary>
+    private static string DescribeWithFix(FindingChange change, SystemChanges changes)
+    {
+        var sentence = ChangeText.Sentence(change, changes);
+        if (change is not { Kind: <= ChangeKind.Worse, Now.Fix: var fix })
+        {
+            return sentence;
+        }
+
+        var action = Remedy.GetAction(fix);
+        var isRepeated = fix.StartsWith(action, StringComparison.Ordinal) && sentence.Contains(action, StringComparison.Ordinal);
+        return isRepeated ? sentence + fix[action.Length..] : $"{sentence} {fix}";
     }
 
     /// <summary>The members are told in <c>docs/pull-requests.md</c>.</summary>

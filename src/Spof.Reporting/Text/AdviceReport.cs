@@ -28,9 +28,12 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
             return;
         }
 
-        output.WriteLine(
-            $"Target {SafeText.MakeSafe(target.Id)}: {Phrases.Count(advice.Count, "fix", "fixes")}, the most urgent first. Costs are in {SafeText.MakeSafe(unit)}."
+        output.WriteFilled(
+            "",
+            $"Target {target.Id}: {Phrases.Count(advice.Count, "fix", "fixes")}, the most urgent first.",
+            screen.Width
         );
+        output.WriteFilled("", $"Costs are in {unit}.", screen.Width);
         output.WriteLine();
         var place = 0;
         foreach (var one in advice.Take(most))

@@ -120,6 +120,8 @@ public sealed class FailReport(
         return (requests, jobs) switch
         {
             (0, 0) => "",
+            (0, 2) => "both jobs",
+            (2, 0) => "both routes",
             (0, _) => $"all {jobs} jobs",
             (_, 0) => $"all {requests} routes",
             _ => "all routes and jobs",
@@ -194,7 +196,7 @@ public sealed class FailReport(
             ? Phrases.Count(instances - loss.Lost, "instance", "instances")
             : "an unknown number";
         var load = loss.Load?.Utilisation is { } utilization ? $" at {CapacityTable.Percent(utilization)} load" : "";
-        var unknown = loss.UnknownReason is { } reason ? $"; their capacity is unknown: {reason}" : "";
+        var unknown = loss.UnknownReason is { } reason ? $"; the capacity is unknown: {reason}" : "";
         return $"{GetName(loss.ComponentId)}: {left}{load}{unknown}";
     }
 

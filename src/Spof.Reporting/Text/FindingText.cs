@@ -64,9 +64,16 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
             output.WriteWrapped("saves     ", effect);
         }
 
-        if (finding.Acceptance is { } ended)
+        if (finding.Acceptance is { State: AcceptanceState.Accepted } valid)
         {
-            output.WriteWrapped(ended.State == AcceptanceState.Accepted ? "accepted  " : "expired   ", Words.Describe(ended));
+            output.WriteWrapped("accepted  ", Words.Describe(valid));
+        }
+        else if (finding.Acceptance is { } expired)
+        {
+            output.WriteWrapped(
+                "expired   ",
+                $"on {expired.Until:O}, accepted by {expired.Owner}: {expired.Reason} ({expired.At})"
+            );
         }
 
         if (finding.AcceptedElsewhere is { } elsewhere)

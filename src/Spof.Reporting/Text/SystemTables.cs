@@ -49,7 +49,8 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
     {
         if (FirstFix.Find(assessment) is { } fix)
         {
-            output.WriteWrapped("", $"Fix first: {fix} All fixes: {commands.Advise()}");
+            output.WriteFilled("Fix first: ", fix.ToString(), WrappedText.Width);
+            output.WriteLine($"All fixes: {SafeText.MakeSafe(commands.Advise(), 2000)}");
             output.WriteLine();
         }
     }

@@ -7,7 +7,8 @@ internal static class WrappedText
 {
     public const string Indent = "       ";
 
-    private const int Width = 100;
+    /// <summary>The default width, in columns.</summary>
+    public const int Width = 100;
 
     /// <summary>Writes indented text behind a label, at the default width.</summary>
     public static void WriteWrapped(this TextWriter output, string label, string text) =>

@@ -17,6 +17,7 @@ internal static class ScanContent
         "message",
         "nodeName",
         "targetId",
+        "services",
         "fix",
         "fingerprint",
         "acceptance",
