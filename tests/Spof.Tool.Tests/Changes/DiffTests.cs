@@ -63,6 +63,10 @@ public sealed class DiffTests : IDisposable
         Assert.Equal((1, "gate: 1 new error (fail-on error)\n"), (code, error));
         Assert.Contains("new       web  error SPOF7001  deploy/app.yaml:5", text, StringComparison.Ordinal);
         Assert.DoesNotContain("orders-db", text, StringComparison.Ordinal);
+
+        // The message and the fix both have the action, and only the fix has the caveat.
+        var words = string.Join(' ', text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
+        Assert.Contains("is down. Run two instances on different hosts. Check that timers", words, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -96,7 +100,7 @@ public sealed class DiffTests : IDisposable
         var (code, comment, _) = await _shop.ScanAsync("--baseline", "HEAD", "--fail-on", "warning", "--format", "comment");
 
         Assert.Equal(1, code);
-        Assert.Contains("| worse warning | **orders-db** | It now also stops blog.", comment, StringComparison.Ordinal);
+        Assert.Contains("| worse warning | **orders-db** | It now also takes down blog.", comment, StringComparison.Ordinal);
         Assert.Matches(@"\| blog \| [a-z0-9 ]+ a year \| about [a-z0-9 ]+ a year \|", comment);
         Assert.Contains("n_blog --> n_orders_db", comment, StringComparison.Ordinal);
     }
@@ -118,7 +122,7 @@ public sealed class DiffTests : IDisposable
 
         var (_, comment, _) = await _shop.AskAsync("diff", "HEAD", "--format", "md", "--comment-when", "worse");
 
-        Assert.Contains("what is gone may only be out of sight", comment, StringComparison.Ordinal);
+        Assert.Contains("a resolved finding may only be hidden", comment, StringComparison.Ordinal);
         Assert.Equal(4, (await _shop.ScanAsync("--since", "HEAD")).Code);
         await Programs.CommitAsync(_shop.Folder);
         Assert.Equal(0, (await _shop.ScanAsync("--since", "HEAD")).Code);
@@ -256,7 +260,7 @@ public sealed class DiffTests : IDisposable
         var (code, text, error) = await _shop.ScanAsync(compared);
 
         Assert.Equal((4, "gate: inconclusive: 'orders-db' is no longer deployed but is still required\n"), (code, error));
-        Assert.Contains("still needed at deploy/app.yaml:", text, StringComparison.Ordinal);
+        Assert.Contains("still required at deploy/app.yaml:", text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -371,7 +375,7 @@ public sealed class DiffTests : IDisposable
         Assert.Equal(0, (await _shop.ScanAsync("--since", "HEAD", "--now", "2027-01-10")).Code);
         var (code, text, _) = await _shop.ScanAsync("--since", "HEAD", "--now", "2027-03-01", "--quiet");
         Assert.Equal(1, code);
-        Assert.Contains("their acceptance has ended: web", text, StringComparison.Ordinal);
+        Assert.Contains("because the acceptance expired: web", text, StringComparison.Ordinal);
     }
 
     [Fact]

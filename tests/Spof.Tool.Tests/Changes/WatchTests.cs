@@ -19,7 +19,7 @@ public sealed class WatchTests
             await UntilAsync(spof.StandardError, "deploy/app.yaml:");
             Save(Shop.Manifest);
 
-            await UntilAsync(spof.StandardOutput, ": 1 new, 2 in all");
+            await UntilAsync(spof.StandardOutput, ": 1 new, 2 in total");
             Assert.DoesNotContain("orders-db", await UntilAsync(spof.StandardOutput, "new       web"), StringComparison.Ordinal);
         }
         finally

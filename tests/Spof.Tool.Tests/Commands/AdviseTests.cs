@@ -10,16 +10,19 @@ public sealed class AdviseTests : IDisposable
         Shop.RunAsync([.. args, "--path", _shop.Folder]);
 
     [Fact]
-    public async Task Each_change_says_what_it_removes_costs_and_how_to_try_it()
+    public async Task Each_change_says_what_it_resolves_costs_and_how_to_try_it()
     {
         var (code, text, _) = await RunAsync("advise");
         Assert.Equal(0, code);
         Assert.Contains(
-            "persistent volume, without which its data ends with the container; then add a standby with automatic failover to 'orders-db'",
+            "orders-db: Add a persistent volume, then add a standby with automatic failover.\n       protects  web\n       resolves  orders-db\n",
             text,
             StringComparison.Ordinal
         );
-        Assert.Contains("removes   orders-db", text, StringComparison.Ordinal);
+        Assert.Contains("costs     3\n", text, StringComparison.Ordinal);
+        Assert.All(text.Split('\n').Where(line => !line.Contains("spof fail", StringComparison.Ordinal)), line =>
+            Assert.True(line.Length <= 100, line)
+        );
         Assert.Contains(
             $"spof fail orders-db --with-fix standby:orders-db --path {_shop.Folder}",
             text.ReplaceLineEndings(" ").Replace("                 ", "", StringComparison.Ordinal),
@@ -30,9 +33,9 @@ public sealed class AdviseTests : IDisposable
     [Fact]
     public async Task With_the_change_made_nothing_stops()
     {
-        Assert.Contains("1 of 1 entry point stops", (await RunAsync("fail", "orders-db")).Out, StringComparison.Ordinal);
+        Assert.Contains("  down  web\n", (await RunAsync("fail", "orders-db")).Out, StringComparison.Ordinal);
         Assert.Contains(
-            "No entry point stops",
+            "no service is affected",
             (await RunAsync("fail", "orders-db", "--with-fix", "standby:orders-db")).Out,
             StringComparison.Ordinal
         );
@@ -51,9 +54,9 @@ public sealed class AdviseTests : IDisposable
     {
         _shop.Write("prices.yml", "unit: EUR a month\ninstance: 40\nnodes:\n  orders-db: 310\n");
         var (_, text, _) = await RunAsync("advise", "--budget", "100", "--prices", Path.Combine(_shop.Folder, "prices.yml"));
-        Assert.Contains("Cost in EUR a month.", text, StringComparison.Ordinal);
+        Assert.Contains("Costs are in EUR a month.", text, StringComparison.Ordinal);
         Assert.Contains(
-            "With a budget of 100: 1 change.\n       make      replica:web\n",
+            "With a budget of 100: 1 change.\n       apply     replica:web\n",
             text.ReplaceLineEndings("\n"),
             StringComparison.Ordinal
         );

@@ -97,7 +97,7 @@ public sealed class DoctorTests : IDisposable
         var (_, screen, _) = await Shop.RunAsync("scan", sample);
         var (_, text, _) = await Shop.RunAsync("doctor", "--path", sample);
 
-        Assert.Contains("What is not known: spof doctor", screen, StringComparison.Ordinal);
+        Assert.Contains("Details: spof doctor", screen, StringComparison.Ordinal);
         Assert.Contains("- orders may need shop-queue: a handler passes", text, StringComparison.Ordinal);
 
         _shop.Write("stated.yml", "version: 1\nlinks:\n  - { from: \"code:Orders\", to: shop-queue, strength: hard }\n");

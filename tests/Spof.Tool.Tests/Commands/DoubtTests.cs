@@ -41,19 +41,10 @@ public sealed class DoubtTests : IDisposable
     public async Task What_runs_and_nobody_is_seen_to_need_may_be_needed_by_any()
     {
         Deploy("");
-        Assert.Contains(
-            "  web  survives the loss of any one part that it is known to need\n",
-            (await _shop.ScanAsync()).Out,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("  web  service  unknown: callers of ledger\n", (await _shop.ScanAsync()).Out, StringComparison.Ordinal);
         var (code, text, _) = await Shop.RunAsync("fail", "ledger", "--expect", "survive", "--path", _shop.Folder);
         Assert.Equal(4, code);
-        Assert.Contains("  ? not known         web\n", text, StringComparison.Ordinal);
-        Assert.Contains(
-            "Nothing that was read leads to 'ledger', so nobody can say who needs it.",
-            text,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("  unknown  web  the callers of ledger are unknown\n", text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -66,7 +57,7 @@ public sealed class DoubtTests : IDisposable
     {
         Deploy($", env: [{{ name: {key}, value: \"{value}\" }}]");
         var (_, text, _) = await _shop.ScanAsync();
-        Assert.Contains($"1 address leads to nothing that was read: {host}.", text, StringComparison.Ordinal);
-        Assert.Contains($"  web  not known: where {host} leads\n", text, StringComparison.Ordinal);
+        Assert.Contains($"1 unresolved address: {host}\n", text, StringComparison.Ordinal);
+        Assert.Contains($"  web  service  unknown: may need {host}\n", text, StringComparison.Ordinal);
     }
 }

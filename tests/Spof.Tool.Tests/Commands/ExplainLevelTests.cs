@@ -10,12 +10,12 @@ public sealed partial class ExplainLevelTests : IDisposable
     public void Dispose() => _shop.Dispose();
 
     [Theory]
-    [InlineData("", "Level       ERROR: it certainly stops an entry point of tier 1\n")]
+    [InlineData("", "Severity    error: it certainly takes down an entry point of tier 1\n")]
     [InlineData(
         "entryPoints: [{ name: web, match: { node: web }, tier: 2 }]",
-        "Level       WARN: no error, because the entry point is of tier 2\n"
+        "Severity    warning: not an error, because the entry point has tier 2\n"
     )]
-    [InlineData("rules: { \"SPOF70*\": { level: note } }", "Level       NOTE: set for SPOF70* under 'rules' in spof.yml\n")]
+    [InlineData("rules: { \"SPOF70*\": { level: note } }", "Severity    note: set for SPOF70* under 'rules' in spof.yml\n")]
     public async Task The_level_comes_with_its_reason(string settings, string line)
     {
         _shop.Write("spof.yml", settings);

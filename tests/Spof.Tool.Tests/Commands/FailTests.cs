@@ -10,25 +10,30 @@ public sealed class FailTests : IDisposable
         Shop.RunAsync(["fail", .. args, "--path", _shop.Folder]);
 
     [Fact]
-    public async Task What_stops_is_told_with_the_reason()
+    public async Task A_service_that_requires_the_failed_component_is_down()
     {
         var (code, text, _) = await FailAsync("orders-db");
         Assert.Equal(0, code);
         Assert.Equal(
             """
-            Target k8s
-            Gone: orders-db
-            1 of 1 entry point stops.
+            Without orders-db, 1 of 1 service is affected.
 
-              ✖ stopped           web  (read, write, start)
-
-            What falls with it
-              1  web                          stopped           needs orders-db
+              down  web
 
 
             """,
             text
         );
+    }
+
+    [Fact]
+    public async Task Routes_are_named_only_if_a_part_of_the_service_is_down()
+    {
+        var (_, text, _) = await Shop.RunAsync("fail", "inventory", "catalogue-db", "--path", Repository.Sample("FragileShop"));
+        Assert.Matches(@"\n  down +orders +GET /orders/\{id:guid}, POST /orders\n", text);
+        Assert.Matches(@"\n  up +orders +GET /orders\n", text);
+        Assert.Matches(@"\n  down +inventory +all 3 routes\n", text);
+        Assert.Matches(@"\n  down +catalogue +both routes\n", text);
     }
 
     [Fact]
@@ -41,14 +46,12 @@ public sealed class FailTests : IDisposable
         var (_, text, _) = await FailAsync("web=1");
         Assert.Equal(
             """
-            Target k8s
-            Gone: 1 of 3 instances of web
-            No entry point stops (1 of 1 goes on).
+            Without 1 of 3 instances of web, no service is affected.
 
-              ● goes on           web
+              up    web
 
-            What carries the load of the lost instances
-                   web  2 instances, 75 % full
+            Remaining instances
+              web: 2 instances at 75% load
 
 
             """,
@@ -57,7 +60,7 @@ public sealed class FailTests : IDisposable
     }
 
     [Fact]
-    public async Task An_entry_point_with_a_call_that_leads_nobody_knows_where_is_not_called_up()
+    public async Task A_service_with_an_unresolved_address_is_unknown_and_not_up()
     {
         _shop.Write(
             "deploy/help.yaml",
@@ -79,18 +82,13 @@ public sealed class FailTests : IDisposable
         );
         Assert.Equal(
             """
-            Target k8s
-            Gone: orders-db
-            1 of 2 entry points stops (1 not known).
+            Without orders-db, 1 of 2 services is affected, and 1 more may be.
 
-              ? not known         help
-              ✖ stopped           web  (read, write, start)
+              down     web
+              unknown  help  desk is unresolved
 
-            Calls that may lead to it
-                   help  desk: no component of this target has this host name (deploy/help.yaml:8)
-
-            What falls with it
-              1  web                          stopped           needs orders-db
+            Unresolved addresses that may lead to it
+              desk in help: no component of this target has this host name (deploy/help.yaml:8)
 
 
             """,
@@ -98,11 +96,11 @@ public sealed class FailTests : IDisposable
         );
 
         _shop.Write("spof.yml", """links: [{ from: help, to: "host:desk.acme.io", strength: hard }]""");
-        Assert.Contains("● goes on           help\n", (await FailAsync("orders-db")).Out, StringComparison.Ordinal);
+        Assert.Contains("  up    help\n", (await FailAsync("orders-db")).Out, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task What_goes_on_and_would_not_come_back_is_told_as_that()
+    public async Task A_service_with_a_possible_startup_dependency_may_not_restart()
     {
         using var shop = new Shop();
         File.Delete(shop.Path("deploy/app.yaml"));
@@ -117,11 +115,9 @@ public sealed class FailTests : IDisposable
         );
         Assert.Equal(
             """
-            Target compose:dev
-            Gone: cache
-            No entry point stops (1 of 1 goes on), but 'web' might not start again without it.
+            Without cache, 1 of 1 service may be affected.
 
-              ● goes on           web  (but might not start again)
+              may not restart  web  if web requires cache
 
 
             """,
@@ -207,11 +203,7 @@ public sealed class FailTests : IDisposable
     public async Task Instances_that_a_change_adds_can_be_lost_too()
     {
         Assert.Equal(2, (await FailAsync("web=2")).Code);
-        Assert.Contains(
-            "1 of 1 entry point stops.",
-            (await FailAsync("web=2", "--with-fix", "replica:web")).Out,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("  down  web\n", (await FailAsync("web=2", "--with-fix", "replica:web")).Out, StringComparison.Ordinal);
         Assert.Contains(
             "'web' has 2 instances. Write web=1 to web=2",
             (await FailAsync("web=3", "--with-fix", "replica:web")).Error,
@@ -226,7 +218,7 @@ public sealed class FailTests : IDisposable
         _shop.Write("compose.yaml", "name: dev\nservices: { web: { image: \"acme/web:1\", ports: [\"80:80\"] } }");
         var (code, text, error) = await FailAsync("web=2");
         Assert.Equal((0, "spof: Skipped compose:dev: 'web' has 1 instance. Write web=1.\n"), (code, error));
-        Assert.Contains("Gone: 2 of 3 instances of web", text, StringComparison.Ordinal);
+        Assert.Contains("Without 2 of 3 instances of web", text, StringComparison.Ordinal);
         Assert.DoesNotContain("compose:dev", text, StringComparison.Ordinal);
 
         _shop.Write("spof.yml", """nodes: [{ match: "compose:dev/web", replicas: 3 }]""");
@@ -316,16 +308,12 @@ public sealed class FailTests : IDisposable
         );
 
         var (_, full, _) = await FailAsync("domain:zone/a");
-        Assert.Contains(
-            "What cannot carry the load that is left to it\n  1  web                          120 % on 1 instance\n",
-            full,
-            StringComparison.Ordinal
-        );
-        Assert.Contains("✖ stopped           web", full, StringComparison.Ordinal);
+        Assert.Contains("Overloaded, in this order\n  web: 120% on 1 instance\n", full, StringComparison.Ordinal);
+        Assert.Contains("  down  web\n", full, StringComparison.Ordinal);
 
         var (_, less, _) = await FailAsync("domain:zone/a", "--load", "0.8");
-        Assert.Contains("No entry point stops", less, StringComparison.Ordinal);
-        Assert.DoesNotContain("carry", less, StringComparison.Ordinal);
+        Assert.Contains("no service is affected", less, StringComparison.Ordinal);
+        Assert.DoesNotContain("Overloaded", less, StringComparison.Ordinal);
 
         Assert.Equal(2, (await FailAsync("domain:zone/a", "--load", "80%")).Code);
     }
@@ -350,9 +338,9 @@ public sealed class FailTests : IDisposable
         Assert.Contains("SPOF7010", text, StringComparison.Ordinal);
         Assert.Contains(
             """
-            How full the rest is after one loss
+            Load on the remaining instances after one failure
                                        n  before  instance   host   zone   spare
-              web                      2    60 %     120 %  120 %  120 %   -17 %  overloaded
+              web                      2     60%      120%   120%   120%    -17%  overloaded
 
             """.ReplaceLineEndings("\n"),
             text,
@@ -361,6 +349,6 @@ public sealed class FailTests : IDisposable
 
         var (_, less, _) = await _shop.ScanInFullAsync("--load", "0.8");
         Assert.DoesNotContain("SPOF7010", less, StringComparison.Ordinal);
-        Assert.Contains("How full the rest is after one loss, at 80 % of the load", less, StringComparison.Ordinal);
+        Assert.Contains("Load on the remaining instances after one failure, at 80% of the load", less, StringComparison.Ordinal);
     }
 }

@@ -89,9 +89,9 @@ public sealed class GateTests
         var (code, text, error) = await shop.ScanAsync("-v", "normal");
 
         Assert.Equal((4, "gate: the availability of 'shop' could not be estimated (gate.budget)\n"), (code, error));
-        Assert.DoesNotContain("100 %", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("a year", text, StringComparison.Ordinal);
         Assert.Contains(
-            "? not known         shop",
+            "  unknown  shop /  shop is unresolved\n",
             (await Shop.RunAsync("fail", "other", "--path", shop.Folder)).Out,
             StringComparison.Ordinal
         );

@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace Spof.Tool.Tests.Commands;
 
 /// <summary>Gateways that run inside the system, from the manifests and the settings of a project to the verdict.</summary>
@@ -87,17 +89,34 @@ public sealed class GatewayScanTests : IDisposable
                 """
             );
 
-    private async Task<string> ScanAsync(int expected = 1)
+    /// <summary>Returns each route of the gateway with its state after the component fails.</summary>
+    private async Task<string[]> GetGatewayRoutesAsync(string failed)
+    {
+        var (code, json, error) = await Shop.RunAsync("fail", failed, "--path", _folder.Root, "--no-cache", "--format", "json");
+        Assert.True(code == 0, error);
+        var services = JsonElement.Parse(json).GetProperty("targets")[0].GetProperty("services").EnumerateArray();
+        var gateway = services.Single(service => service.GetProperty("name").GetString() == "gw");
+        return
+        [
+            .. gateway
+                .GetProperty("routes")
+                .EnumerateArray()
+                .Select(route => $"{route.GetProperty("state")} {route.GetProperty("name")}")
+                .Order(StringComparer.Ordinal),
+        ];
+    }
+
+    private async Task<string> ScanAsync()
     {
         var (code, text, error) = await Shop.RunAsync("scan", _folder.Root, "--no-cache", "-v", "normal");
-        Assert.True(code == expected, text + error);
+        Assert.True(code == 1, text + error);
         return text;
     }
 
     [Theory]
-    [InlineData("/track/{**rest}", "/", "gw x.acme.io/track/{**rest}")]
-    [InlineData("{**catch-all}", "/", "gw x.acme.io/{**catch-all}")]
-    [InlineData("/track/{**rest}", "/track", "gw x.acme.io/track/{**rest}")]
+    [InlineData("/track/{**rest}", "/", "x.acme.io/track/{**rest}")]
+    [InlineData("{**catch-all}", "/", "x.acme.io/{**catch-all}")]
+    [InlineData("/track/{**rest}", "/track", "x.acme.io/track/{**rest}")]
     public async Task An_Ingress_before_a_gateway_stops_with_what_the_gateway_forwards_to(string route, string path, string name)
     {
         Yarp(route);
@@ -107,8 +126,8 @@ public sealed class GatewayScanTests : IDisposable
         var text = await ScanAsync();
 
         Assert.Contains("ERROR  tracking", text, StringComparison.Ordinal);
-        Assert.Contains("stops: " + name, text, StringComparison.Ordinal);
-        Assert.DoesNotContain("reaches: tracking", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("No caller found for tracking", text, StringComparison.Ordinal);
+        Assert.Equal(["down " + name], await GetGatewayRoutesAsync("tracking"));
     }
 
     [Fact]
@@ -138,12 +157,8 @@ public sealed class GatewayScanTests : IDisposable
             );
         var text = await ScanAsync();
 
-        Assert.Contains(
-            "  gw x.acme.io/       not known: whether one host holds all of gw\n  gw x.acme.io/track  stops without ",
-            text,
-            StringComparison.Ordinal
-        );
-        Assert.Contains("stops: gw x.acme.io/track\n       not stopped: gw x.acme.io/\n", text, StringComparison.Ordinal);
+        Assert.Contains("  gateway  routes to tracking; unknown: placement of gw\n", text, StringComparison.Ordinal);
+        Assert.Equal(["down x.acme.io/track", "up x.acme.io/"], await GetGatewayRoutesAsync("tracking"));
     }
 
     [Fact]
@@ -154,9 +169,8 @@ public sealed class GatewayScanTests : IDisposable
             "app.MapGet(\"/quote\", (NpgsqlDataSource db) => db.CreateCommand(\"select 1\").ExecuteScalarAsync());"
         );
         _folder.With("k8s/gw.yaml", Workload("gw", "acme/gw:1", 2, 8080, service: "type: LoadBalancer, "));
-        var text = await ScanAsync();
 
-        Assert.Contains("stops: gw /track/{**rest}\n       not stopped: gw own endpoints\n", text, StringComparison.Ordinal);
-        Assert.Contains("stops: gw own endpoints\n       not stopped: gw /track/{**rest}\n", text, StringComparison.Ordinal);
+        Assert.Equal(["down /track/{**rest}", "up GET /quote"], await GetGatewayRoutesAsync("tracking"));
+        Assert.Equal(["down GET /quote", "up /track/{**rest}"], await GetGatewayRoutesAsync("pg"));
     }
 }

@@ -35,14 +35,14 @@ public sealed class McpTests : IDisposable
 
         Assert.All(await client.ListToolsAsync(), tool => Assert.True(tool.ProtocolTool.Annotations!.ReadOnlyHint));
         Assert.Contains(
-            "1 of 1 entry point stops",
+            "  down  web\n",
             await AskAsync("spof_what_if", "nodes", new[] { "orders-db" }),
             StringComparison.Ordinal
         );
         Assert.Contains("nothing new", await AskAsync("spof_changes"), StringComparison.Ordinal);
         _shop.Write("deploy/app.yaml", Shop.Manifest);
         Assert.Contains("new       web", await AskAsync("spof_changes"), StringComparison.Ordinal);
-        Assert.Contains("Run two instances of 'web'", await AskAsync("spof_explain", "id", "web"), StringComparison.Ordinal);
+        Assert.Contains("'web' runs 1 instance.", await AskAsync("spof_explain", "id", "web"), StringComparison.Ordinal);
         Assert.StartsWith("LR\n", await AskAsync("spof_graph", "cursor", "flowchart ".Length), StringComparison.Ordinal);
         Assert.StartsWith(
             "error: spof: No component is named 'ordrs-db'; did you mean",
@@ -94,6 +94,9 @@ public sealed class McpTests : IDisposable
             Assert.True(JsonElement.DeepEquals(await RunAsJsonAsync(command), content), tool);
         }
 
+        var whatIf = await client.CallToolAsync(calls[0].Tool, calls[0].Input);
+        Assert.Equal((await _shop.AskAsync(calls[0].Command)).Out, ((TextContentBlock)whatIf.Content.Single()).Text);
+
         var expected = (await RunAsJsonAsync("scan")).GetProperty("findings")[0];
         var findings = (await client.CallToolAsync("spof_findings")).StructuredContent!.Value;
         Assert.True(JsonElement.DeepEquals(expected, findings.GetProperty("findings")[0]));
@@ -101,6 +104,7 @@ public sealed class McpTests : IDisposable
 
         var summary = (await client.CallToolAsync("spof_summary")).StructuredContent!.Value.GetProperty("findings")[0];
         Assert.Equal(expected.GetProperty("message").GetString(), summary.GetProperty("message").GetString());
+        Assert.Equal("web", summary.GetProperty("services").EnumerateArray().Single().GetProperty("name").GetString());
         Assert.False(summary.TryGetProperty("chain", out _));
 
         // A tool must not reach another folder through the path argument of its command.

@@ -46,7 +46,7 @@ public sealed class NameMatchScanTests : IDisposable
             text,
             StringComparison.Ordinal
         );
-        Assert.Contains("0 endpoints not linked", text, StringComparison.Ordinal);
+        Assert.Contains(": 0 endpoints unresolved", text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -88,7 +88,7 @@ public sealed class NameMatchScanTests : IDisposable
         Assert.True(code == 1, error);
         Assert.Contains("orders-db  (MongoDB", text, StringComparison.Ordinal);
         Assert.Contains("src/Web/Program.cs:2", text, StringComparison.Ordinal);
-        Assert.Contains("0 endpoints not linked", text, StringComparison.Ordinal);
+        Assert.Contains(": 0 endpoints unresolved", text, StringComparison.Ordinal);
     }
 
     [Theory]

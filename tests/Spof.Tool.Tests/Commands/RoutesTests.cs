@@ -36,20 +36,44 @@ public sealed class RoutesTests : IDisposable
         Shop.RunAsync(["routes", "--path", _shop.Folder, .. args]);
 
     [Fact]
-    public async Task Each_entry_says_what_it_needs()
+    public async Task A_service_lists_its_dependencies_and_an_undeployed_program_lists_its_calls()
     {
         var (code, text, _) = await RoutesAsync();
         Assert.Equal(0, code);
         Assert.Equal(
             """
-            Billing
-              GET /bills  needs PostgreSql:ConnectionStrings:Bills
-              GET /taxes  asks nobody
-              start-up    asks nobody
+            web (service)
+              any request  requires orders-db
+
+            Billing (not deployed by the analyzed target)
+              GET /bills  calls PostgreSql:ConnectionStrings:Bills
+              GET /taxes  no remote calls
+              start-up    no remote calls
 
 
             """,
             text
+        );
+    }
+
+    [Fact]
+    public async Task A_deployed_program_lists_the_components_of_each_route()
+    {
+        _shop.Write(
+            "deploy/app.yaml",
+            Shop.Manifest.Replace("/web:1", "/billing:1", StringComparison.Ordinal)
+                .Replace("name: DB", "name: ConnectionStrings__Bills", StringComparison.Ordinal)
+        );
+
+        Assert.Equal(
+            """
+            web (2 routes, Billing)
+              GET /bills  requires orders-db
+              GET /taxes  no remote dependencies
+
+
+            """,
+            (await RoutesAsync("web")).Out
         );
     }
 
@@ -62,7 +86,7 @@ public sealed class RoutesTests : IDisposable
         );
 
         Assert.Contains(
-            "GET /bills  perhaps needs anything: the route handler was not found",
+            "GET /bills  may call anything (the route handler was not found)",
             (await RoutesAsync()).Out,
             StringComparison.Ordinal
         );
@@ -103,12 +127,12 @@ public sealed class RoutesTests : IDisposable
     }
 
     [Fact]
-    public async Task A_program_without_entries_is_named()
+    public async Task An_unknown_name_lists_the_services_and_programs()
     {
         var (code, _, error) = await RoutesAsync("Shipping");
         Assert.Equal(2, code);
         Assert.Contains(
-            "No program named 'Shipping' has routes, consumers or jobs. Programs that do: Billing",
+            "No service or program is named 'Shipping'. The names are web, Billing.",
             error,
             StringComparison.Ordinal
         );

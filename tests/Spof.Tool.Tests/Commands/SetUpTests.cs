@@ -33,9 +33,9 @@ public sealed class SetUpTests : IDisposable
                 .Replace("# entryPoints", "entryPoints", StringComparison.Ordinal)
                 .Replace("#   - { name: 'web'", "  - { name: 'till'", StringComparison.Ordinal)
         );
-        var (code, text, _) = await _shop.ScanAsync("--strict");
-        Assert.Equal(0, code);
-        Assert.Contains("till  stops without", text, StringComparison.Ordinal);
+        Assert.Equal(0, (await _shop.ScanAsync("--strict")).Code);
+        var (_, text, _) = await _shop.AskAsync("fail", "orders-db");
+        Assert.Contains("Entry points of spof.yml that fail: till\n", text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -92,7 +92,7 @@ public sealed class FormatTests : IDisposable
     {
         var (_, text, _) = await Shop.RunAsync("scan", _shop.Path("deploy"), "--root", _shop.Folder, "--format", "msbuild");
         Assert.Contains(
-            "deploy/app.yaml(5,13): error SPOF7001: Losing 'web' stops the only entry point: web. [deploy]",
+            "deploy/app.yaml(5,13): error SPOF7001: 'web' runs 1 instance. If it fails, the service is down. Run two instances on different hosts. [deploy]",
             text.Split('\n')
         );
         Assert.All((await HostileAsync("scan", "--format", "msbuild")).TrimEnd().Split('\n'), line =>
@@ -131,8 +131,8 @@ public sealed class FormatTests : IDisposable
         Assert.Superset(
             new HashSet<string>
             {
-                "unchanged SPOF7001/orders-db Single point of failure: orders-db stops web.",
-                "new SPOF7001/web Single point of failure: web stops web.",
+                "unchanged SPOF7001/orders-db Single point of failure: orders-db takes down web.",
+                "new SPOF7001/web Single point of failure: web.",
             },
             alerts.ToHashSet()
         );
@@ -159,7 +159,7 @@ public sealed class FormatTests : IDisposable
 
         Assert.InRange(comment.ToString().Length, 30_000, 60_000);
         Assert.InRange(Encoding.UTF8.GetByteCount(summary.ToString()), 60_000, 900 * 1024);
-        Assert.Contains("More does not fit here", comment.ToString(), StringComparison.Ordinal);
+        Assert.Contains("The rest does not fit here", comment.ToString(), StringComparison.Ordinal);
         Assert.Equal("::error::4991 more in the summary", annotations.ToString().TrimEnd().Split('\n')[9..].Single());
     }
 

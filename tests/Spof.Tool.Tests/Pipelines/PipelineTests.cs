@@ -100,7 +100,7 @@ public sealed class PipelineTests : IAsyncLifetime
 
         Assert.True(code == 0, error);
         Assert.StartsWith(
-            "::error file=deploy/app.yaml,line=5,col=13,title=Single point of failure%3A web stops web::",
+            "::error file=deploy/app.yaml,line=5,col=13,title=Single point of failure%3A web::",
             log,
             StringComparison.Ordinal
         );
@@ -108,7 +108,7 @@ public sealed class PipelineTests : IAsyncLifetime
             new HashSet<string> { "exit-code=1", "spof-count=2", "new-count=1", "html=" + _runner["reports/spof.html"] },
             (await File.ReadAllLinesAsync(_runner["outputs"])).ToHashSet()
         );
-        Assert.Contains("1 new, 2 in all", await File.ReadAllTextAsync(_runner["summary"]), StringComparison.Ordinal);
+        Assert.Contains("1 new, 2 in total", await File.ReadAllTextAsync(_runner["summary"]), StringComparison.Ordinal);
         Assert.Contains(
             CommandLine.Version,
             Read("action.yml")["inputs"]!["version"]!["default"]!.Text,
@@ -189,7 +189,7 @@ public sealed class PipelineTests : IAsyncLifetime
 
         Assert.Equal(1, code);
         Assert.Equal(
-            "##vso[task.logissue type=error;sourcepath=deploy/app.yaml;linenumber=5;columnnumber=13;code=SPOF7001]Losing 'web' stops the only entry point: web.",
+            "##vso[task.logissue type=error;sourcepath=deploy/app.yaml;linenumber=5;columnnumber=13;code=SPOF7001]'web' runs 1 instance. If it fails, the service is down. Run two instances on different hosts.",
             commands[0]
         );
         Assert.Equal(3, commands[1..].Count(upload => File.Exists(upload.Split(']')[1])));

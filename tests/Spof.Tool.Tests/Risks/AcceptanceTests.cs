@@ -39,18 +39,13 @@ public sealed class AcceptanceTests : IDisposable
     {
         var (code, before, _) = await ScanAsync();
         Assert.Equal(1, code);
-        var shown = before[before.IndexOf("- { finding: ", StringComparison.Ordinal)..].Split('\n')[0];
-        _shop.Write(
-            ".spof/risks.yml",
-            shown
-                .Replace("owner: …", "owner: me", StringComparison.Ordinal)
-                .Replace("reason: …", "reason: planned", StringComparison.Ordinal)
-                .Replace("until: …", "until: 2027-03-31", StringComparison.Ordinal)
-        );
+        const string Command = "spof risk accept ";
+        var digits = before[(before.IndexOf(Command, StringComparison.Ordinal) + Command.Length)..].Split(' ')[0];
+        Accept($"finding: {digits}");
 
         var (accepted, text, _) = await ScanAsync();
         Assert.Equal(0, accepted);
-        Assert.Contains("  web  stops without orders-db (accepted)\n", text, StringComparison.Ordinal);
+        Assert.Contains("  web  service  requires orders-db (accepted)\n", text, StringComparison.Ordinal);
         Assert.DoesNotContain("ERROR", text, StringComparison.Ordinal);
     }
 
@@ -107,14 +102,11 @@ public sealed class AcceptanceTests : IDisposable
         );
         Assert.Equal(
             state == "grace",
-            finding.GetProperty("levelReason").GetString() == "no error for 14 days after its acceptance ended"
+            finding.GetProperty("levelReason").GetString() == "not an error for 14 days after its acceptance expired"
         );
         Assert.Equal(
             state != "accepted",
-            finding
-                .GetProperty("message")
-                .GetString()!
-                .EndsWith($" It was accepted by team-orders until {until}.", StringComparison.Ordinal)
+            finding.GetProperty("message").GetString()!.EndsWith($" Its acceptance expired on {until}.", StringComparison.Ordinal)
         );
         Assert.Equal(expected, (await ScanAsync()).Code);
     }
@@ -122,7 +114,7 @@ public sealed class AcceptanceTests : IDisposable
     [Theory]
     [InlineData("rule: SPOF7002, node: orders-db", "the acceptance of SPOF7002 of 'orders-db' is stale")]
     [InlineData("finding: 0123456789", "the acceptance of 0123456789 is stale")]
-    [InlineData("rule: SPOF7001, node: orders-db, entryPoints: [admin]", "does not cover web; the finding stands")]
+    [InlineData("rule: SPOF7001, node: orders-db, entryPoints: [admin]", "does not cover web; the finding stays open")]
     public async Task An_entry_that_accepts_nothing_is_listed_and_breaks_nothing(string which, string note)
     {
         Accept(which);
@@ -161,7 +153,7 @@ public sealed class AcceptanceTests : IDisposable
         Accept("rule: SPOF7001, node: orders-db", "2026-11-20");
         var text = (await ScanAsync()).Out;
         Assert.Contains(
-            "expired   by team-orders, ended 2026-11-20: Migration in Q1 (.spof/risks.yml:1)",
+            "expired   on 2026-11-20, accepted by team-orders: Migration in Q1 (.spof/risks.yml:1)",
             text,
             StringComparison.Ordinal
         );
@@ -174,7 +166,11 @@ public sealed class AcceptanceTests : IDisposable
         Accept("rule: SPOF7001, node: orders-db", "soon");
         var (code, text, _) = await ScanAsync();
         Assert.Equal(1, code);
-        Assert.Contains("WARN   .spof/risks.yml:1  the acceptance is void: 'until' is no date", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "WARN   .spof/risks.yml:1  the acceptance is invalid: 'until' is not a date",
+            text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -186,7 +182,7 @@ public sealed class AcceptanceTests : IDisposable
         var (code, text, _) = await ScanAsync();
         Assert.Equal(1, code);
         Assert.Contains(
-            "'node' orders-db fits several nodes of k8s: k8s:blog/StatefulSet/orders-db, k8s:shop/StatefulSet/orders-db",
+            "'node' orders-db matches several components of k8s: k8s:blog/StatefulSet/orders-db, k8s:shop/StatefulSet/orders-db",
             text,
             StringComparison.Ordinal
         );

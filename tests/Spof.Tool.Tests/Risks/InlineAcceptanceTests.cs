@@ -176,8 +176,8 @@ public sealed class InlineAcceptanceTests
     }
 
     [Theory]
-    [InlineData("SPOF7001 until=2027-03-31 -- nobody's", "is void: 'Owner' is missing")]
-    [InlineData("SPOF7001 owner=me until=2027-03-31", "is void: 'Reason' is missing")]
+    [InlineData("SPOF7001 until=2027-03-31 -- nobody's", "is invalid: 'Owner' is missing")]
+    [InlineData("SPOF7001 owner=me until=2027-03-31", "is invalid: 'Reason' is missing")]
     [InlineData("SPOF7001 owner=me until=2030-01-01 -- for ever", "more than 365 days")]
     [InlineData("SPOF7004 owner=me until=2027-03-31 -- another rule", "is stale")]
     public async Task One_that_is_wrong_or_about_nothing_accepts_nothing_and_is_told(string statement, string told)

@@ -32,7 +32,7 @@ public sealed class RiskCommandTests : IDisposable
         Assert.Equal(0, (await AcceptAsync("orders-db", "--where", where)).Code);
         Assert.Equal(0, (await _shop.ScanAsync("--now", "2027-01-20", "--strict")).Code);
         Assert.Contains(
-            $"web,SPOF7001,team x,2027-01-20,ends soon,\"it's: #later OPS-1\",{file}:",
+            $"web,SPOF7001,team x,2027-01-20,expires soon,\"it's: #later OPS-1\",{file}:",
             (await RiskAsync("list", "--format", "csv")).Out,
             StringComparison.Ordinal
         );

@@ -46,7 +46,7 @@ public sealed class RisksReaderTests
     [InlineData("{ finding: 7f3a19c2, reason: b, until: 2027-03-31 }", "'owner' is missing")]
     [InlineData("{ finding: 7f3a19c2, owner: a, until: 2027-03-31 }", "'reason' is missing")]
     [InlineData("{ finding: 7f3a19c2, owner: a, reason: b }", "'until' is missing")]
-    [InlineData("{ finding: 7f3a19c2, owner: a, reason: b, until: 31.3.2027 }", "'until' is no date; write it as 2027-03-31")]
+    [InlineData("{ finding: 7f3a19c2, owner: a, reason: b, until: 31.3.2027 }", "'until' is not a date; write it as 2027-03-31")]
     [InlineData("{ finding: 7f3a19c2, owner: a, reason: b, until: 2027-11-25 }", "'until' is more than 365 days away")]
     [InlineData("{ finding: 7f3a19c2, owner: a, reason: b, untill: 2027-03-31 }", "unknown key 'untill'; did you mean 'until'?")]
     [InlineData("{ finding: 7f3a, " + Signed + " }", "'finding' must be a fingerprint of 8 or more hex digits")]
@@ -64,7 +64,7 @@ public sealed class RisksReaderTests
         Assert.Empty(risks.Entries);
         var remark = Assert.Single(risks.Remarks);
         Assert.Equal(
-            ("risks.yml:2", "the acceptance is void: " + message, true),
+            ("risks.yml:2", "the acceptance is invalid: " + message, true),
             (remark.At.ToString(), remark.Text, remark.IsError)
         );
     }

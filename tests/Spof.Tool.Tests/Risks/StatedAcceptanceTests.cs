@@ -71,7 +71,10 @@ public sealed class StatedAcceptanceTests : IDisposable
     [InlineData("[AcceptSpof(\"SPOF3006\", Until = \"2027-03-31\", Reason = \"replaced\")]", "'Owner' is missing")]
     [InlineData("[AcceptSpof(\"SPOF3006\", Owner = \"me\", Until = \"2027-03-31\", Reason = \" \")]", "'Reason' is missing")]
     [InlineData("[AcceptSpof(\"SPOF3006\", Owner = \"me\", Reason = \"replaced\")]", "'Until' is missing")]
-    [InlineData("[AcceptSpof(\"SPOF3006\", Owner = \"me\", Until = \"31.3.2027\", Reason = \"replaced\")]", "'until' is no date")]
+    [InlineData(
+        "[AcceptSpof(\"SPOF3006\", Owner = \"me\", Until = \"31.3.2027\", Reason = \"replaced\")]",
+        "'until' is not a date"
+    )]
     [InlineData(
         "[AcceptSpof(\"SPOF3006\", Owner = \"me\", Until = \"2029-03-31\", Reason = \"replaced\")]",
         "'until' is more than 365 days away"
@@ -80,7 +83,7 @@ public sealed class StatedAcceptanceTests : IDisposable
     {
         var result = await ScanAsync(attribute);
         Assert.Null(State(Finding(result)));
-        Assert.Contains("the acceptance is void: " + problem, result.ToString(), StringComparison.Ordinal);
+        Assert.Contains("the acceptance is invalid: " + problem, result.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]

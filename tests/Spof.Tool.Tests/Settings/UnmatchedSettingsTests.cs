@@ -36,7 +36,7 @@ public sealed class UnmatchedSettingsTests : IDisposable
     {
         _shop.Write("spof.yml", "nodes: [{ match: orders-db, replicas: 3, failover: automatic }, { match: web, replicas: 2 }]");
         var (code, text, _) = await _shop.ScanInFullAsync();
-        Assert.Contains("  web  survives the loss of any one part\n", text, StringComparison.Ordinal);
+        Assert.Contains("  web  service  no single point of failure\n", text, StringComparison.Ordinal);
         Assert.DoesNotContain("matches nothing", text, StringComparison.Ordinal);
         Assert.Equal(0, code);
     }
