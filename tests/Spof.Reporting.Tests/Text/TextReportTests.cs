@@ -135,7 +135,8 @@ public sealed class TextReportTests
         };
         Assert.Contains(
             """
-                   Fix first: orders-db. With a standby, checkout survives its failure. All fixes: spof advise
+            Fix first: orders-db. With a standby, checkout survives its failure.
+            All fixes: spof advise
 
             """,
             Write(assessment),
