@@ -57,6 +57,9 @@ internal sealed class OwnEndpoints
     /// <summary>The workload whose own endpoints the component is; else the component itself.</summary>
     public static string WorkloadOf(string id) => id.EndsWith(Place, StringComparison.Ordinal) ? id[..^Place.Length] : id;
 
+    /// <summary>Returns true if the endpoints of the workload have a component of their own, which holds their dependencies.</summary>
+    public static bool AreSeparate(TargetGraph graph, string workloadId) => graph.Find(workloadId + Place) is not null;
+
     private void TakeApart(Component proxy)
     {
         if (!_graph.DependenciesOf(proxy.Id).Any(IsMoved))

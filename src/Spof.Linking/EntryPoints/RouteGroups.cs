@@ -132,8 +132,9 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
                 routes
             );
         }
-        else
+        else if (!OwnEndpoints.AreSeparate(graph, program.Id))
         {
+            // A gateway with separate endpoints no longer has their dependencies, so its routes would appear to need nothing.
             graph.Replace(graph.Find(program.Id)! with { Routes = [.. routes.Select(ProgramRoute.FromEntry)] });
         }
 

@@ -170,7 +170,7 @@ public sealed class GatewayScanTests : IDisposable
         );
         _folder.With("k8s/gw.yaml", Workload("gw", "acme/gw:1", 2, 8080, service: "type: LoadBalancer, "));
 
-        Assert.Equal(["down /track/{**rest}", "up GET /quote"], await GetGatewayRoutesAsync("tracking"));
-        Assert.Equal(["down GET /quote", "up /track/{**rest}"], await GetGatewayRoutesAsync("pg"));
+        Assert.Equal(["down /track/{**rest}", "up own endpoints"], await GetGatewayRoutesAsync("tracking"));
+        Assert.Equal(["down own endpoints", "up /track/{**rest}"], await GetGatewayRoutesAsync("pg"));
     }
 }
