@@ -21,7 +21,8 @@ public sealed record EntryPointAvailability
     public required Mode Mode { get; init; }
 
     /// <summary>
-    /// The availability in percent, with the best case for unknown structure; null if it could not be computed.
+    /// The availability in percent, with dependencies of unknown strength counted as hard and the best case for other
+    /// unknowns; null if it could not be computed.
     /// </summary>
     public double? Percent { get; init; }
 

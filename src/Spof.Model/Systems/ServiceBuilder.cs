@@ -196,7 +196,7 @@ internal sealed class ServiceBuilder
             return [new(component.Name, null, [component.Id])];
         }
 
-        return [.. routes.Values.OrderBy(r => r.Kind == EntryKind.Other).ThenBy(r => r.Kind?.IsBackground() == true)];
+        return [.. routes.Values.OrderBy(r => r.Kind?.IsBackground() == true).ThenBy(r => r.Kind == EntryKind.Other)];
 
         void Add(ServiceRoute route)
         {

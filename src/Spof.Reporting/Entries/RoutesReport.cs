@@ -49,7 +49,20 @@ public sealed class RoutesReport
         }
 
         var shown = _services.SelectMany(s => s.Programs).ToHashSet(StringComparer.Ordinal);
-        Calls = calls.RemoveAll(row => !IsWanted(row.Program) && !shown.Contains(row.Program));
+        var requirements = (
+            from service in _services
+            from program in service.Programs
+            from route in service.Service.Routes.Zip(service.Dependencies)
+            from dependency in route.Second
+            where dependency.Kind == DependencyKind.Required
+            select (Key: (program, route.First.Name), dependency.Name)
+        ).ToLookup(r => r.Key, r => r.Name);
+        Calls =
+        [
+            .. calls
+                .Where(row => IsWanted(row.Program) || shown.Contains(row.Program))
+                .Select(row => Annotate(row, requirements[(row.Program, row.Entry)])),
+        ];
         _calls = Calls.ToLookup(row => row.Program, StringComparer.Ordinal);
 
         bool IsWanted(string candidate) => name is null || candidate.Equals(name, StringComparison.OrdinalIgnoreCase);
@@ -88,6 +101,15 @@ public sealed class RoutesReport
             output,
             new() { ["services"] = _services.ToJsonArray(ConvertService), ["entries"] = Calls.ToJsonArray(ConvertCall) }
         );
+
+    /// <summary>A route without a call of its own is still down when its whole service is, and its row says so.</summary>
+    private static EntryRow Annotate(EntryRow row, IEnumerable<string> required) =>
+        row.Dependency == EntryRow.None && required.Any()
+            ? row with
+            {
+                Reason = $"it makes no remote call itself, but its service requires {Phrases.List(required.Distinct())}",
+            }
+            : row;
 
     private static void WriteRows(TextWriter output, Screen screen, (string Name, string[] Lines)[] rows)
     {

@@ -14,7 +14,7 @@ internal sealed class PageContent(Assessment assessment, string version)
 
     private const int MostUrgentFindings = 50;
     private const int MostNames = 12;
-    private const int SummaryWidth = 160;
+    private const int MostSummaryNames = 4;
 
     /// <summary>Each fix that can be tried out brings a model of its own: so many components of them all together.</summary>
     private const int RoomForFixes = 3000;
@@ -142,13 +142,19 @@ internal sealed class PageContent(Assessment assessment, string version)
             ServiceHealth.Redundant => "up",
             _ => "open",
         };
-        return new(summary.Service.Id, summary.Service.Name, summary.Size, summary.Format(SummaryWidth), tone);
+        return new(
+            summary.Service.Id,
+            summary.Service.Name,
+            summary.Size,
+            [.. summary.Clauses.Select(clause => clause.Format(MostSummaryNames))],
+            tone
+        );
     }
 
     private static PageUrgentFinding DescribeUrgent(Finding finding)
     {
         var impact = finding.IsAboutFailure
-            ? ImpactText.Describe(finding, MostNames) ?? $"{ImpactText.GetVerb(finding)} only itself."
+            ? ImpactText.Describe(finding, MostNames) ?? $"{ImpactText.GetVerb(finding)} the service itself."
             : Phrases.GetFirstSentence(finding.Message);
         return new(
             finding.NodeId,

@@ -36,7 +36,7 @@ internal sealed record PagePart(
 internal sealed record PageDomain(string Id, string Name, string Kind, string? Parent, string? Level);
 
 /// <summary>A row of the table of services. The tone is a CSS class.</summary>
-internal sealed record PageService(string Id, string Name, string Size, string Summary, string Tone);
+internal sealed record PageService(string Id, string Name, string Size, string[] Summary, string Tone);
 
 /// <summary>An error or warning on the first view, with the services that it takes down and the action of its fix.</summary>
 internal sealed record PageUrgentFinding(string Node, string Name, string Level, string Impact, string Action);

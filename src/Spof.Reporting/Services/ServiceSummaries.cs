@@ -66,7 +66,16 @@ internal sealed class ServiceSummaries
             "at startup:",
             GetNames(all.Where(d => d.Kind == DependencyKind.Startup && !required.Contains(d.Name)))
         );
-        string[] unknowns = [.. FindUnknowns(service, all.Where(d => !required.Contains(d.Name)))];
+        var possible = all.Where(d =>
+            d.Kind == DependencyKind.Possible || d is { Kind: DependencyKind.Required, ComponentId: null }
+        );
+        var listed = clauses.SelectMany(clause => clause.Names).ToHashSet(StringComparer.Ordinal);
+        AddClause(
+            clauses,
+            "unknown: may need",
+            [.. GetNames(possible.Where(d => !required.Contains(d.Name) || d.ComponentId is null)).Except(listed)]
+        );
+        string[] unknowns = [.. FindUnknowns(service)];
         if (clauses.Count == 0 && unknowns.Length == 0)
         {
             // This service may be the unknown caller of a component, so it gets no all-clear.
@@ -169,19 +178,11 @@ internal sealed class ServiceSummaries
         return clauses;
     }
 
-    private IEnumerable<string> FindUnknowns(Service service, IEnumerable<RouteDependency> dependencies)
+    private IEnumerable<string> FindUnknowns(Service service)
     {
         if (_components[service.Id] is { Instances.Min: null, CanFail: true })
         {
             yield return "replica count";
-        }
-
-        var possible = dependencies.Where(d =>
-            d.Kind == DependencyKind.Possible || (d.Kind == DependencyKind.Required && d.ComponentId is null)
-        );
-        foreach (var name in GetNames(possible))
-        {
-            yield return $"may need {name}";
         }
 
         var shared = _findingsByService[service.Id]

@@ -19,7 +19,7 @@ internal sealed class EffectText(DeploymentTarget target)
         {
             [] => null,
             [{ Backends: [_, ..] backends } gateway] when gateway.ServiceId == advice.NodeId =>
-                $"the routes to {Phrases.List(backends, 3)} survive its failure",
+                $"the routes to {Phrases.Count(backends.Length, "service", "services")} survive its failure",
             [var only] when only.ServiceId == advice.NodeId => "it stays up when one instance fails",
             [var only] => $"{only.Name} survives its failure",
             var services => $"{services.Length} services survive its failure",

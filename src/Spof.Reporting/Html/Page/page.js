@@ -111,7 +111,7 @@ function verdict() {
 
 function serviceState({ name, routes, state }) {
   const worst = routes.filter(route => route.state === state).length;
-  const share = state > UP && worst < routes.length && h('small', ` ${worst} of ${routes.length} routes`);
+  const share = state > UP && worst < routes.length && h('small', ' in part');
   return h('details', h('summary', h('span', breakable(name), share), mark(...ROUTE_STATES[state])),
     pagedList('ul.entries', routes.toSorted((a, b) => b.state - a.state), route => h('li', h('span', breakable(route.name)), mark(...ROUTE_STATES[route.state])), 8));
 }
@@ -134,7 +134,7 @@ function serviceRow(service) {
   };
   return h('details', { toggle },
     h('summary', h('b', mark(service.tone, h('span.unseen', { error: 'at risk', up: 'redundant', open: 'unknown' }[service.tone])), h('span', breakable(service.name))),
-      h('small', service.size), h('span', service.summary)),
+      h('small', service.size), h('span', service.summary.map((clause, i) => h(i ? 'span.clause.faint' : 'span.clause', clause)))),
     routes);
 }
 
