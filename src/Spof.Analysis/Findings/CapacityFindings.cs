@@ -12,6 +12,7 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
     private const string Survivors = "SPOF7010";
     private const string Cascading = "SPOF7011";
     private readonly DeploymentTarget _target = analysis.Index.Target;
+    private readonly AffectedEntryPoints _affected = new(analysis);
 
     public IEnumerable<Finding> All()
     {
@@ -81,6 +82,7 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
             RankedAs = cascade.Loss.Class,
             Modes = cascade.Modes,
             EntryPoints = entryPoints,
+            DownComponents = entryPoints.Length == 0 ? [] : FindDownComponents(cascade),
             Hit = [.. Enumerable.Range(0, _target.EntryPoints.Length).Where(e => hit.Contains(_target.EntryPoints[e].Id))],
             Chain = chain,
             Witness = cascade.Witness,
@@ -93,6 +95,16 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
                 .Add(Overloads, details)
                 .Add("utilisation", cascade.Steps[0].Utilisation.ToString("0.####", CultureInfo.InvariantCulture)),
         }.In(analysis);
+    }
+
+    private HashSet<string> FindDownComponents(Cascade cascade)
+    {
+        int[] overloaded = [.. cascade.Steps.Select(step => analysis.Index.IndexOf(step.ComponentId))];
+        return _affected.FindDownComponents(
+            graph => overloaded.Concat(overloaded.Select(c => graph.PrimaryOf[c])),
+            Verdict.Certain,
+            cascade.Modes
+        );
     }
 
     private string DescribeProblem(Cascade cascade, Component? component, string name)

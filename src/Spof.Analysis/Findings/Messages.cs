@@ -91,7 +91,7 @@ internal static class Messages
         finding switch
         {
             { Nodes.IsEmpty: false } => "If both fail",
-            { Class: null } => "Then",
+            { Class: null } => "As a result",
             { Class: > FailureClass.ThirdParty and var domain } => $"If that {domain.ToString().ToLowerInvariant()} fails",
             _ when finding.Properties.ContainsKey(LossFindings.OnlyPrimary) => "If the primary fails",
             _ when finding.Properties.ContainsKey(LossFindings.OneOfSeveral) => "If one instance fails",

@@ -20,6 +20,7 @@ internal sealed class PairFindings
     private readonly TargetIndex _index;
     private readonly ImmutableArray<EntryPoint> _entryPoints;
     private readonly EvidenceChain _evidence;
+    private readonly AffectedEntryPoints _affected;
 
     public PairFindings(TargetAnalysis analysis, EvidenceChain evidence)
     {
@@ -28,6 +29,7 @@ internal sealed class PairFindings
         _target = analysis.Index.Target;
         _entryPoints = _target.EntryPoints;
         _evidence = evidence;
+        _affected = new AffectedEntryPoints(analysis);
     }
 
     public IEnumerable<Finding> All()
@@ -103,6 +105,24 @@ internal sealed class PairFindings
         return false;
     }
 
+    /// <summary>Returns the functions that the two failures of a cut set take down by themselves.</summary>
+    private IEnumerable<int> GetFunctions(FunctionGraph graph, CutSet cut)
+    {
+        foreach (var events in cut.Events.GroupBy(e => _index.IndexOf(e.NodeId)))
+        {
+            var isDown = events.Sum(e => e.Count) >= graph.Redundancy[events.Key].Threshold;
+            if (isDown)
+            {
+                yield return events.Key;
+            }
+
+            if (isDown || events.Any(e => e.Role is not null))
+            {
+                yield return graph.PrimaryOf[events.Key];
+            }
+        }
+    }
+
     private Finding OfPair(string first, string second, Impacts impacts)
     {
         var (a, b) = (_evidence.ComponentOf(first)!, _evidence.ComponentOf(second)!);
@@ -133,6 +153,11 @@ internal sealed class PairFindings
             Modes = impacts.Modes,
             Nodes = [first, second],
             EntryPoints = impacts.StoppedEntryPoints,
+            DownComponents = _affected.FindDownComponents(
+                graph => GetFunctions(graph, impacts.Own[0].Cut),
+                Verdict.Certain,
+                impacts.Modes
+            ),
             Hit = impacts.Hit,
             Chain = _evidence.ChainOfEvidence(impact.Cut.Witness, impact.Mode, _entryPoints[impact.EntryPoint], declared),
             Witness = impact.Cut.Witness,

@@ -35,7 +35,10 @@ public sealed record ServiceImpact
             return string.Join(" and ", impacts.Select(impact => impact.Describe()));
         }
 
-        var names = Phrases.List(impacts.Select(impact => impact.Name), most);
+        var names =
+            impacts.Count <= most
+                ? $"{string.Join(", ", impacts.SkipLast(1).Select(impact => impact.Name))} and {impacts[^1].Name}"
+                : Phrases.List(impacts.Select(impact => impact.Name), most);
         if (impacts.All(impact => impact.IsWhole))
         {
             return names;

@@ -100,7 +100,11 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         var headline = new Headline(assessment);
         if (headline.Findings.IsEmpty)
         {
-            return headline.IsAllClear ? "no errors or warnings" : "none confirmed";
+            var accepted = assessment.JudgedFindings.Count(f => f.IsAccepted);
+            var result = headline.IsAllClear ? "no errors or warnings" : "none confirmed";
+            return accepted == 0
+                ? result
+                : $"{Phrases.Count(accepted, "accepted risk", "accepted risks")}, no open errors or warnings";
         }
 
         return headline.DescribeLevels();
