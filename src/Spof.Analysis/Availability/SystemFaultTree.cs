@@ -8,8 +8,8 @@ namespace Spof.Analysis.Availability;
 public static class SystemFaultTree
 {
     /// <summary>
-    /// Two gates for each entry point, such as <c>checkout-read</c> and <c>checkout-write</c>, that no other gate uses. What is unknown is
-    /// read favourably, and events have the probabilities of the estimate.
+    /// Two gates for each entry point, such as <c>checkout-read</c> and <c>checkout-write</c>, that no other gate uses. Unknowns are
+    /// treated as in the estimate, and events have its probabilities.
     /// </summary>
     /// <exception cref="FaultTreeException">A cycle of dependencies is too large, or the target has no entry point.</exception>
     public static FaultTree FromTarget(DeploymentTarget target)
@@ -30,7 +30,7 @@ public static class SystemFaultTree
             tops.AddRange(
                 system
                     .Tree.CopyTo(gates)
-                    .Select((node, e) => ($"{target.EntryPoints[e].Name}-{mode.ToString().ToLowerInvariant()}", node))
+                    .Select((node, e) => ($"{target.EntryPoints[e].Describe()}-{mode.ToString().ToLowerInvariant()}", node))
             );
             foreach (var (e, figure) in system.Figures)
             {
@@ -53,7 +53,7 @@ public static class SystemFaultTree
     {
         try
         {
-            return new SystemFigures(FunctionGraphBuilder.Build(index, mode, Reading.Favourable), figures);
+            return new SystemFigures(FunctionGraphBuilder.Build(index, mode, Reading.Favourable, withUnknown: true), figures);
         }
         catch (SystemTreeException problem)
         {

@@ -23,22 +23,20 @@ public sealed record ServiceImpact
     public bool IsWhole => Routes.IsEmpty && Jobs.IsEmpty;
 
     /// <summary>
-    /// Returns several impacts in words. Two are described one by one, as in "webapp and 3 routes of basket-api". More are
+    /// Returns several impacts in words. A few are described one by one, as in "webapp and 3 routes of basket-api". Many are
     /// summarized, as in "routes of webapp, catalog-api and 5 more".
     /// </summary>
     /// <param name="impacts">The impacts, the most important first.</param>
     /// <param name="most">The number of services to name.</param>
     public static string Describe(IReadOnlyList<ServiceImpact> impacts, int most)
     {
-        if (impacts.Count <= Math.Min(most, 2))
+        if (impacts.Count <= most && (impacts.Count <= 2 || impacts.Count(impact => !impact.IsWhole) <= 1))
         {
-            return string.Join(" and ", impacts.Select(impact => impact.Describe()));
+            return JoinWithAnd([.. impacts.Select(impact => impact.Describe())]);
         }
 
-        var names =
-            impacts.Count <= most
-                ? $"{string.Join(", ", impacts.SkipLast(1).Select(impact => impact.Name))} and {impacts[^1].Name}"
-                : Phrases.List(impacts.Select(impact => impact.Name), most);
+        string[] all = [.. impacts.Select(impact => impact.Name)];
+        var names = all.Length <= most ? JoinWithAnd(all) : Phrases.List(all, most);
         if (impacts.All(impact => impact.IsWhole))
         {
             return names;
@@ -56,4 +54,7 @@ public sealed record ServiceImpact
             { Routes.IsEmpty: true } => $"{Phrases.Count(Jobs.Length, "job", "jobs")} of {Name}",
             _ => $"{Phrases.Count(Routes.Length, "route", "routes")} of {Name}",
         };
+
+    private static string JoinWithAnd(string[] names) =>
+        names is [_, .., var last] ? $"{string.Join(", ", names[..^1])} and {last}" : string.Concat(names);
 }

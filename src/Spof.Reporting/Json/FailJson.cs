@@ -18,6 +18,7 @@ public static class FailJson
     {
         var names = NamedNode.AllInTarget(target).DistinctBy(node => node.Id).ToDictionary(node => node.Id, node => node.Name);
         var outcomes = result.Outcomes.ToLookup(outcome => outcome.EntryPointId);
+        var routes = target.Components.Where(c => c.Kind == ComponentKind.Route).Select(c => c.Id).ToHashSet();
         var unresolved = result.NotKnown.SelectMany(open => open.Calls).Distinct();
         return new()
         {
@@ -34,7 +35,7 @@ public static class FailJson
                 ConvertEntryPoint(entryPoint, outcomes[entryPoint.Id])
             ),
             ["blastRadius"] = result
-                .Steps.Where(step => step.Round > 0)
+                .Steps.Where(step => step.Round > 0 && !routes.Contains(step.ComponentId))
                 .ToJsonArray(step => new JsonObject
                 {
                     ["id"] = step.ComponentId,

@@ -12,7 +12,7 @@ internal static class ImpactText
         service switch
         {
             { Backends: [_, ..] backends } =>
-                $"{service.Name}: {(service.IsWhole ? "all" : "some")} routes to {Phrases.List(backends, most)}",
+                $"{service.Name}: {(service.IsWhole ? "all " : "")}routes to {Phrases.List(backends, most)}",
             { IsWhole: true } => service.Name,
             _ => $"{service.Name}: {Phrases.List([.. service.Routes, .. service.Jobs], most)}",
         };

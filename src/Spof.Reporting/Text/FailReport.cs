@@ -229,5 +229,8 @@ public sealed class FailReport(
     private string GetOwner(string id) =>
         _components[id].FirstOrDefault() is { } component ? Words.Whose(ownership?.OfComponent(component)) : "";
 
-    private string GetName(string id) => target.Domains.FirstOrDefault(d => d.Id == id)?.Name ?? _services.GetName(id);
+    private string GetName(string id) =>
+        target.Domains.FirstOrDefault(d => d.Id == id) is { } domain
+            ? $"{Words.Describe(domain.Kind)} {domain.Name}"
+            : _services.GetName(id);
 }

@@ -24,7 +24,9 @@ public sealed class OpenPsaExportTests
             var target = RandomSystems.Create(seed);
             var model = OpenPsaReader.Read([new MemoryStream(Export(target))]);
             foreach (
-                var estimate in AvailabilityAnalysis.Estimate(new TargetIndex(target), AvailabilityFigures.Default).EntryPoints
+                var estimate in AvailabilityAnalysis
+                    .Estimate(new TargetIndex(target), AvailabilityFigures.Default)
+                    .EntryPoints.Where(e => e.Percent is not null)
             )
             {
                 var top = FaultTree.Compile(model, $"{estimate.EntryPointId}-{estimate.Mode.ToString().ToLowerInvariant()}");

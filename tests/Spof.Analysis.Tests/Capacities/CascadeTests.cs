@@ -48,7 +48,7 @@ public sealed class CascadeTests
 
         Assert.Equal((FindingLevel.Warning, Verdict.Certain), (finding.Level, finding.Verdict));
         Assert.Equal(
-            "Losing 'a' overloads 'b' (120% load). Then, shop is down. Size each alternative for the whole load, or shed load.",
+            "Losing 'a' overloads 'b' (120% load). As a result, shop, b and c are down. Size each alternative for the whole load, or shed load.",
             finding.Message
         );
         Assert.EndsWith(
@@ -106,7 +106,7 @@ public sealed class CascadeTests
         var finding = Assert.Single(findings);
         Assert.Equal(("SPOF7010", FindingLevel.Warning), (finding.RuleId, finding.Level));
         Assert.Equal(
-            "Losing one of 3 instances of 'api' overloads the rest (113% load). Then, shop is down. Run 4 instances instead of 3.",
+            "Losing one of 3 instances of 'api' overloads the rest (113% load). As a result, shop is down. Run 4 instances instead of 3.",
             finding.Message
         );
         Assert.Equal(["entry:shop", "entry:admin"], finding.Stops);
@@ -130,7 +130,7 @@ public sealed class CascadeTests
 
         Assert.Equal(("SPOF7010", FindingLevel.Note, Verdict.Possible), (finding.RuleId, finding.Level, finding.Verdict));
         Assert.StartsWith(
-            "Losing one of 2 instances of 'web' may overload the rest (160% load). Then, the service may be down.",
+            "Losing one of 2 instances of 'web' may overload the rest (160% load). As a result, the service may be down.",
             finding.Message,
             StringComparison.Ordinal
         );

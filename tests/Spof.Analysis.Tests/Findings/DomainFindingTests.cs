@@ -71,7 +71,7 @@ public sealed class DomainFindingTests
         Assert.Equal(["entry:orders", "entry:web"], host.Stops.Order(StringComparer.Ordinal));
         Assert.Equal(["entry:help"], host.Survives);
         Assert.StartsWith(
-            "'web' and 'db' depend on host 'h1'. If that host fails, orders, web, db are down.",
+            "'web' and 'db' depend on host 'h1'. If that host fails, orders, web and db are down.",
             host.Message,
             StringComparison.Ordinal
         );
