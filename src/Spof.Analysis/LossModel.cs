@@ -141,5 +141,5 @@ public sealed record MovedLoad(int Component, decimal Load, int[] Alternatives);
 /// <param name="Callers">The component that makes each.</param>
 /// <param name="Kinds">For each, its position in <paramref name="Ends"/>.</param>
 /// <param name="Ends">For each kind of call, the components that it may lead to.</param>
-/// <param name="Programs">For each call, the program of its caller. An unresolved address does not lead to the caller itself.</param>
+/// <param name="Programs">For each component, its program. An unresolved address does not lead to the program of its caller.</param>
 public sealed record OpenModel(int[] Callers, int[] Kinds, int[][] Ends, int[] Programs);

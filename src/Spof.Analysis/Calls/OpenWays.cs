@@ -66,14 +66,17 @@ internal sealed class OpenWays
         int[][] ends =
         [
             .. kinds.Select(kind =>
-                Enumerable.Range(0, _index.Components.Length).Where(c => CanLeadTo(kind, _index.Components[c])).ToArray()
+                Enumerable
+                    .Range(0, _index.Components.Length)
+                    .Where(c => CanLeadTo(kind, _index.Components[GetServer(c)]))
+                    .ToArray()
             ),
         ];
         return new(
             _callers,
             Array.ConvertAll(_calls, call => kinds.IndexOf(GetClient(call))),
             ends,
-            Array.ConvertAll(_callers, GetProgram)
+            [.. Enumerable.Range(0, _index.Components.Length).Select(GetProgram)]
         );
     }
 
@@ -87,13 +90,17 @@ internal sealed class OpenWays
     public IEnumerable<int> LeadingTo(IEnumerable<int> components)
     {
         // Two of a kind are enough: at most one of them is the caller.
-        int[] all = [.. components.Distinct()];
+        int[] all = [.. components.Select(GetServer).Distinct()];
         var ends = _calls
             .Select(GetClient)
             .Distinct()
             .ToDictionary(client => client, client => all.Where(c => CanLeadTo(client, _index.Components[c])).Take(2).ToArray());
         return Enumerable.Range(0, _calls.Length).Where(c => ends[GetClient(_calls[c])].Any(e => e != GetProgram(_callers[c])));
     }
+
+    /// <summary>An unresolved call may mean any route of a program, so a route that is down counts as its program. A job does not.</summary>
+    private int GetServer(int component) =>
+        _index.Components[component].Routes.Any(route => !route.Kind.IsBackground()) ? GetProgram(component) : component;
 
     private int GetProgram(int component) => _index.Components[component].PartOf is { } id ? _index.IndexOf(id) : component;
 

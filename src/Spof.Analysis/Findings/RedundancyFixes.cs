@@ -52,6 +52,11 @@ internal sealed class RedundancyFixes(TargetIndex index, ProcessState state)
             change = $"{first}, then {Phrases.Uncapitalize(change)}";
         }
 
+        if (FindSharedDomain(component) == DomainKind.Host)
+        {
+            change = $"{change.TrimEnd('.')}, and use separate hosts.";
+        }
+
         var blockers = state.GetBlockers(component);
         var list = blockers.Length > 1 ? $"The first step applies to {Phrases.List(blockers.Select(b => b.Name))}." : null;
         string?[] cautions = [list, blockers.Any(b => !b.IsTimer) ? ProcessState.Caution : null, fix.Caution];
@@ -73,7 +78,7 @@ internal sealed class RedundancyFixes(TargetIndex index, ProcessState state)
             { Kind: ComponentKind.Workload or ComponentKind.Gateway or ComponentKind.LoadBalancer }
                 when index.Target.RunsAs == TargetKind.Compose => Fixes.GetSingleInstanceFix(component.Kind) with
             {
-                Change = "Run two instances behind one address.",
+                Change = "Run two instances.",
             },
             _ => Fixes.GetSingleInstanceFix(component.Kind),
         };
@@ -88,7 +93,7 @@ internal sealed class RedundancyFixes(TargetIndex index, ProcessState state)
         var domain = FindSharedDomain(component);
         if (domain == DomainKind.Host)
         {
-            yield return "Then move them to separate hosts with Kubernetes or Docker Swarm, because Compose uses one host.";
+            yield return "Compose uses one host, so this needs Kubernetes or Docker Swarm.";
         }
         else if (component.Cloud?.ZoneFix is { } zones && (domain is not null || HasZoneCheck(component)))
         {

@@ -241,7 +241,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         (Dependency[] Needs, string Key) NeedsOf(ProgramEntry route)
         {
             Dependency[] needs = [.. edges.SelectMany(e => NeedsAlong(e, route))];
-            return (needs, string.Join(',', needs.Where(n => n.Strength != Strength.Soft).Select(keyOf)));
+            return (needs, string.Join(',', needs.Select(keyOf)));
         }
     }
 

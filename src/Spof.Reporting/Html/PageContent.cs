@@ -14,7 +14,7 @@ internal sealed class PageContent(Assessment assessment, string version)
 
     private const int MostUrgentFindings = 50;
     private const int MostNames = 12;
-    private const int MostSummaryNames = 4;
+    private const int ClauseWidth = 70;
 
     /// <summary>Each fix that can be tried out brings a model of its own: so many components of them all together.</summary>
     private const int RoomForFixes = 3000;
@@ -146,7 +146,7 @@ internal sealed class PageContent(Assessment assessment, string version)
             summary.Service.Id,
             summary.Service.Name,
             summary.Size,
-            [.. summary.Clauses.Select(clause => clause.Format(MostSummaryNames))],
+            [.. summary.Clauses.Select(clause => Phrases.Fit(ClauseWidth, MostNames, clause.Format))],
             tone
         );
     }
@@ -154,7 +154,7 @@ internal sealed class PageContent(Assessment assessment, string version)
     private static PageUrgentFinding DescribeUrgent(Finding finding)
     {
         var impact = finding.IsAboutFailure
-            ? ImpactText.Describe(finding, MostNames) ?? $"{ImpactText.GetVerb(finding)} the service itself."
+            ? ImpactText.Describe(finding, MostNames) ?? $"{ImpactText.GetVerb(finding)} all of its own work."
             : Phrases.GetFirstSentence(finding.Message);
         return new(
             finding.NodeId,

@@ -13,8 +13,7 @@ internal sealed record FirstFix(string NodeName, Advice Advice)
             return null;
         }
 
-        var nodes = NamedNode.AllInTarget(assessment.System.Targets.First(t => t.Id == targetId));
-        return new(nodes.FirstOrDefault(node => node.Id == advice.NodeId)?.Name ?? advice.NodeId, advice);
+        return new(Words.GetUniqueName(assessment.System.Targets.First(t => t.Id == targetId), advice.NodeId), advice);
     }
 
     /// <summary>Returns a text such as "postgres. With a standby, 7 services survive its failure."</summary>
@@ -28,9 +27,9 @@ internal sealed record FirstFix(string NodeName, Advice Advice)
             FixKind.AutomaticFailover => "With automatic failover",
             FixKind.Fallback => "With a fallback",
             FixKind.SecondProvider => "With a second provider",
-            _ => "With its fix",
+            _ => null,
         };
-        return EffectText.DescribeSurvivors(Advice) is { } survivors
+        return means is not null && EffectText.DescribeSurvivors(Advice) is { } survivors
             ? $"{NodeName}. {means}, {survivors}."
             : $"{NodeName}. {Remedy.GetAction(Advice.Text)}";
     }

@@ -37,7 +37,13 @@ internal static class ImpactText
         }
 
         ServiceImpact[] others = [.. finding.Services.Where(s => s.ServiceId != finding.NodeId)];
-        return others.Length == 0 ? null : $"{GetVerb(finding)} {ServiceImpact.Describe(others, most)}.";
+        var unit = (others.Length - most) switch
+        {
+            < 1 => "",
+            1 => " service",
+            _ => " services",
+        };
+        return others.Length == 0 ? null : $"{GetVerb(finding)} {ServiceImpact.Describe(others, most)}{unit}.";
     }
 
     /// <summary>Returns a title that stands alone, such as "Single point of failure: orders-db takes down orders".</summary>

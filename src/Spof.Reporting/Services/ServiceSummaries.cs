@@ -141,8 +141,10 @@ internal sealed class ServiceSummaries
             .OrderByDescending(d => d.Key)
             .ToArray();
         var noun = servesRequests ? "route" : "job";
-        var subject = partial is [var only] ? Phrases.Count(only.Key, noun, noun + "s") : $"some {noun}s";
-        var verb = partial is [{ Key: 1 }] ? "requires" : "require";
+        var count = main.Count(dependencies => dependencies.Length > common.Length);
+        var areAlike = partial is [var only] && only.Key == count;
+        var subject = areAlike ? Phrases.Count(count, noun, noun + "s") : $"some {noun}s";
+        var verb = areAlike && count == 1 ? "requires" : "require";
         AddClause(clauses, $"{subject} {(common.Length > 0 ? "also" : verb)}", [.. partial.SelectMany(GetNames).Distinct()]);
 
         var onlyJobs = byKind[true].SelectMany(d => d).Except(main.SelectMany(d => d));

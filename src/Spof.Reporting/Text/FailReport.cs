@@ -137,7 +137,8 @@ public sealed class FailReport(
         }
 
         string[] through = [.. routes.Select(route => route.Through).OfType<string>().Distinct()];
-        return through.Length == 0 ? mode : $"{mode}  through {Phrases.List(through, 2)}";
+        var share = Array.TrueForAll(routes, route => route.Through is not null) ? "" : "some ";
+        return through.Length == 0 ? mode : $"{mode}  {share}through {Phrases.List(through, 2)}";
     }
 
     private string FormatState(RouteState state, int width)

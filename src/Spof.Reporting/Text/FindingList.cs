@@ -125,7 +125,12 @@ internal sealed class FindingList
 
     private string GetName(Finding finding)
     {
-        var name = SafeText.MakeSafe(finding.NodeName);
+        var hasNamesake =
+            finding.IsAboutFailure
+            && _findings.Any(f =>
+                f.IsAboutFailure && f.TargetId == finding.TargetId && f.NodeName == finding.NodeName && f.NodeId != finding.NodeId
+            );
+        var name = SafeText.MakeSafe(hasNamesake ? finding.NodeId : finding.NodeName);
         var isAmbiguous =
             finding.TargetId is not null
             && _targetsByName[finding.NodeName].Any(other => other is not null && other != finding.TargetId);

@@ -126,8 +126,9 @@ public sealed class FirstScreen(TextWriter output, Assessment assessment, Screen
 
         if (first is { Class: not null, Nodes.IsEmpty: true })
         {
-            yield return commands.Explain(first.NodeName);
-            yield return commands.Fail(first.NodeName);
+            var name = Words.GetUniqueName(assessment.System.Targets.First(t => t.Id == first.TargetId), first.NodeId);
+            yield return commands.Explain(name);
+            yield return commands.Fail(name);
         }
         else if (first is not null)
         {

@@ -31,15 +31,17 @@ internal sealed class ServiceTable
         [
             .. ordered.Select(s =>
                 (
-                    SafeText.MakeSafe(
-                        byName[s.Service.Name].Any(other => other != s.Target)
-                            ? $"{s.Service.Name} in {targets.NameOfTarget(s.Target)}"
-                            : s.Service.Name
-                    ),
+                    SafeText.MakeSafe(GetName(s.Service, s.Target)),
                     new Lazy<ServiceSummary>(() => s.Summaries.Summarize(s.Service))
                 )
             ),
         ];
+
+        string GetName(Service service, string target)
+        {
+            var name = byName[service.Name].Count(other => other == target) > 1 ? service.Id : service.Name;
+            return byName[service.Name].Any(other => other != target) ? $"{name} in {targets.NameOfTarget(target)}" : name;
+        }
     }
 
     public int Count => _rows.Length;

@@ -106,6 +106,13 @@ internal static class Words
         return (Math.Floor((percent * unit) + 1e-6) / unit).ToString("0.####", CultureInfo.InvariantCulture);
     }
 
+    /// <summary>Returns the name of a component or domain, or its id if another one in the target has the same name.</summary>
+    public static string GetUniqueName(DeploymentTarget target, string id)
+    {
+        var name = NamedNode.AllInTarget(target).FirstOrDefault(node => node.Id == id)?.Name;
+        return name is null || NamedNode.AllInTarget(target).Any(node => node.Name == name && node.Id != id) ? id : name;
+    }
+
     /// <summary>Returns the names of the services and stores that no entry point is known to depend on.</summary>
     public static string[] GetUnreachedNames(params DeploymentTarget[] targets) =>
         [

@@ -296,7 +296,7 @@ public sealed class SinglePointTests
     [Theory]
     [InlineData("host:seatmap.corp.local", TargetKind.Compose, "Add a fallback")]
     [InlineData("host:seatmap.corp.local", TargetKind.Kubernetes, "Add a fallback")]
-    [InlineData("compose:shop/seatmap", TargetKind.Compose, "Run two instances behind one address.")]
+    [InlineData("compose:shop/seatmap", TargetKind.Compose, "Run two instances.")]
     [InlineData("k8s:shop/Deployment/seatmap", TargetKind.Kubernetes, "Run two instances on different hosts.")]
     public void The_fix_of_a_service_depends_on_who_runs_it(string id, TargetKind target, string fix)
     {

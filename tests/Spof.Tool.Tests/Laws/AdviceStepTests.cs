@@ -64,12 +64,8 @@ public sealed class AdviceStepTests
             .Deploy("stock", 1)
             .Deploy("store", 1, image: "redis:7")
             .ScanAsync();
-        var target = assessment.System.JudgedTargets.Single() with { Unreached = [] };
 
-        var result = WhatIf.Lose(assessment.System with { Targets = [target] }, target.Id, WhatIf.Find(target, failed));
-
-        var routes = result.Services.Single(s => s.Service.Name == "desk").Routes;
-        Assert.Equal([("GET /", RouteState.Up), ("GET /tax", state)], routes.Select(r => (r.Route.Name, r.State)).Order());
+        Assert.Equal([("GET /", RouteState.Up), ("GET /tax", state)], GetRoutesOfDesk(assessment, failed));
     }
 
     [Theory]
@@ -111,6 +107,51 @@ public sealed class AdviceStepTests
             .Dependencies.Any(d => d is { From: "code:login", Targets: ["code:desk"] });
 
         Assert.Equal(!signsInThere, mayCallClient);
+    }
+
+    [Fact]
+    public async Task A_route_is_degraded_only_by_its_own_soft_dependency()
+    {
+        const string Client = "builder.Services.AddHttpClient(\"stock\", c => c.BaseAddress = new Uri(\"http://stock\"));";
+        const string Stock = """
+            app.MapGet("/stock", async (IHttpClientFactory f) =>
+            {
+                try { return await f.CreateClient("stock").GetStringAsync("/"); }
+                catch (HttpRequestException) { return "none"; }
+            });
+            """;
+        var assessment = await new SmallSystem()
+            .Program("desk", Client, Page + Stock)
+            .Deploy("desk", 2)
+            .Deploy("stock", 1)
+            .ScanAsync();
+
+        Assert.Equal([("GET /", RouteState.Up), ("GET /stock", RouteState.Degraded)], GetRoutesOfDesk(assessment, "stock"));
+    }
+
+    [Fact]
+    public async Task An_unresolved_call_may_lead_to_a_service_of_which_only_some_routes_are_down()
+    {
+        const string Client =
+            "builder.Services.AddHttpClient(\"tax\", c => c.BaseAddress = new Uri(builder.Configuration[\"Tax\"]!));";
+        const string Tax = "app.MapGet(\"/tax\", (IHttpClientFactory f) => f.CreateClient(\"tax\").GetStringAsync(\"/\"));";
+        const string Rates =
+            "app.MapGet(\"/rates\", async (IConnectionMultiplexer redis) => (string?)await redis.GetDatabase().StringGetAsync(\"r\"));";
+        var system = new SmallSystem()
+            .Program("desk", Client, Page + Tax)
+            .Program("rates", Redis, Page + Rates, "", "StackExchange.Redis")
+            .Imports("rates", "StackExchange.Redis");
+        var assessment = await system.Deploy("desk", 2).Deploy("rates", 2).Deploy("store", 1, image: "redis:7").ScanAsync();
+
+        Assert.Equal([("GET /", RouteState.Up), ("GET /tax", RouteState.Unknown)], GetRoutesOfDesk(assessment, "store"));
+    }
+
+    /// <summary>A component without a known caller makes every route unknown, which would hide what these tests are about.</summary>
+    private static IEnumerable<(string Route, RouteState State)> GetRoutesOfDesk(Assessment assessment, string failed)
+    {
+        var target = assessment.System.JudgedTargets.Single() with { Unreached = [] };
+        var result = WhatIf.Lose(assessment.System with { Targets = [target] }, target.Id, WhatIf.Find(target, failed));
+        return result.Services.Single(s => s.Service.Name == "desk").Routes.Select(r => (r.Route.Name, r.State)).Order();
     }
 
     private static async Task<Advice> GetAdviceAsync(SmallSystem system, string component) =>

@@ -128,7 +128,7 @@ class Simulation {
     const worst = [READ, WRITE].map(mode => {
       for (let run = runs[mode][w], known = 0; ;) {
         const ends = open.ends.map(components => components.filter(run.touches));
-        const calls = [...open.callers.keys()].filter(call => ends[open.kinds[call]].some(end => end !== open.programs[call]));
+        const calls = [...open.callers.keys()].filter(call => ends[open.kinds[call]].some(end => open.programs[end] !== open.programs[open.callers[call]]));
         if (calls.length === known) return run;
         known = calls.length;
         run = this.#walk(walks[mode][w]).run(mode, instances, new Set([...overloaded, ...calls.map(call => open.callers[call])]));
