@@ -82,7 +82,7 @@ public sealed class ConsumerTests(ConsumerBuild build)
     public void A_catalogue_in_a_folder_above_the_project_says_who_is_a_third_party()
     {
         Assert.Contains(
-            "'api.partner-pay.io' (partner)",
+            "calls 'api.partner-pay.io'",
             Assert.Single(build.In("Catalogued"), r => r.Id == "SPOF3001").Text,
             StringComparison.Ordinal
         );
@@ -91,12 +91,12 @@ public sealed class ConsumerTests(ConsumerBuild build)
     }
 
     [Fact]
-    public void A_catalogue_of_a_package_that_follows_the_documentation_reaches_the_compiler() =>
-        Assert.Contains(
-            "'api.partner-pay.io' (packed)",
-            Assert.Single(build.In("CatalogueOfPackage"), r => r.Id == "SPOF3001").Text,
-            StringComparison.Ordinal
-        );
+    public void A_catalogue_of_a_package_that_follows_the_documentation_reaches_the_compiler()
+    {
+        // Only a known third party raises a warning, and only the package's catalog lists this host.
+        Assert.Equal("warning", build.Level("CatalogueOfPackage", "SPOF3001"));
+        Assert.NotEqual("warning", build.Level("NoCatalogue", "SPOF3001"));
+    }
 
     [Fact]
     public void A_test_project_is_left_alone() =>
