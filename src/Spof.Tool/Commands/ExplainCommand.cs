@@ -44,12 +44,16 @@ internal static class ExplainCommand
                 return (int)ExitCode.Passed;
             }
 
-            foreach (var finding in findings)
+            // A service's own findings would scroll off the screen if those of its dependencies followed in full.
+            Finding[] own = [.. findings.Where(f => f.NodeName == id)];
+            var detailed = own.Length > 0 ? own : findings;
+            foreach (var finding in detailed)
             {
                 new FindingReport(stdout, assessment, finding, source.Output.GetScreen(parsed)).Write();
                 stdout.WriteLine();
             }
 
+            RelatedFindings.Write(stdout, id, [.. findings.Except(detailed)], source.Next(parsed));
             return (int)ExitCode.Passed;
         });
         return command;

@@ -1,0 +1,31 @@
+using System.Text.RegularExpressions;
+
+namespace Spof.Tool.Tests.Commands;
+
+/// <summary><c>spof explain</c> with the name of a component.</summary>
+public sealed partial class ExplainServiceTests
+{
+    private static readonly string Sample = Path.Combine(Repository.Root, "samples", "FragileShop");
+
+    [Fact]
+    public async Task A_service_shows_its_own_finding_in_full_and_lists_those_of_its_dependencies()
+    {
+        var (_, text, _) = await Shop.RunAsync("explain", "edge", Sample);
+
+        Assert.Equal(["k8s:shop/Deployment/edge"], ComponentLine().Matches(text).Select(match => match.Groups[1].Value));
+        Assert.Contains("Other findings that affect edge\n", text, StringComparison.Ordinal);
+        Assert.Contains("  error    SPOF7001  orders-db\n", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_database_has_no_list_of_other_findings()
+    {
+        var (_, text, _) = await Shop.RunAsync("explain", "orders-db", Sample);
+
+        Assert.Matches(ComponentLine(), text);
+        Assert.DoesNotContain("Other findings", text, StringComparison.Ordinal);
+    }
+
+    [GeneratedRegex(@"^Component +(\S+)", RegexOptions.Multiline)]
+    private static partial Regex ComponentLine();
+}
