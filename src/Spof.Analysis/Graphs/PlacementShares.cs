@@ -43,8 +43,11 @@ internal sealed class PlacementShares
     internal readonly record struct Layout(int[] Domains, int[] Instances, bool IsComplete)
     {
         /// <summary>Instances lost with the domains at these two positions, which may be the same.</summary>
-        public int Lost(int i, int j) =>
-            IsComplete && Domains.Length == (i == j ? 1 : 2) ? All : Instances[i] + (i == j ? 0 : Instances[j]);
+        public int Lost(int i, int j)
+        {
+            var (domains, instances) = i == j ? (1, Instances[i]) : (2, Instances[i] + Instances[j]);
+            return IsComplete && Domains.Length == domains ? All : instances;
+        }
 
         public int LostWith(int domain, int otherDomain)
         {

@@ -176,12 +176,13 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
                 ForEachResource(call[0], other => resource.Waits.Add((other, until, call.At!)));
                 break;
             case "WithDaprSidecar":
-                resource.Sidecar = (
-                    call[0].Data is Instance ? call[0] : Instance.With(("AppId", call[0].Data is string ? call[0] : Value.Null))
-                ) with
+                var sidecarOptions = call[0].Data switch
                 {
-                    At = call.At,
+                    Instance => call[0],
+                    string => Instance.With(("AppId", call[0])),
+                    _ => Instance.With(("AppId", Value.Null)),
                 };
+                resource.Sidecar = sidecarOptions with { At = call.At };
                 _program.Call(call.Callback, Self);
                 break;
             case "WithOptions" when !resource.Sidecar.IsNull && call[0].Data is Instance:

@@ -98,7 +98,7 @@ internal static partial class Dates
                 },
         };
 
-    /// <summary>Sprig takes all but a date and a whole number for now.</summary>
+    /// <summary>Sprig treats any value other than a date or an integer as the current time.</summary>
     private static DateTimeOffset? TimeOf(Value date) =>
         date.Data is long seconds ? DateTimeOffset.FromUnixTimeSeconds(seconds)
         : date["UnixMilli"].Data is long exact ? DateTimeOffset.FromUnixTimeMilliseconds(exact)

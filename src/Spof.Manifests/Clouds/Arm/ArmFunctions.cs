@@ -62,7 +62,13 @@ internal sealed partial class ArmFunctions(Evaluation evaluation)
         : value.Text ?? Templates.GoText.ToJson(value, escapesMarkup: false);
 
     private static int LengthOf(Value value) =>
-        value.IsNull ? 0 : value.Text?.Length ?? (value.IsList ? value.Items.Count : value.Object.Count);
+        value switch
+        {
+            { IsNull: true } => 0,
+            { Text: { } text } => text.Length,
+            { IsList: true } => value.Items.Count,
+            _ => value.Object.Count,
+        };
 
     private static Value Union(Value one, Value other) =>
         one.Map is not null && other.Map is not null

@@ -139,8 +139,12 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         }
     }
 
-    private (string? Name, string Alias) ReadImport() =>
-        (Take("*") ? null : ReadName()) is var name && Take("as") ? (name, ReadWord()) : (name, name ?? "");
+    private (string? Name, string Alias) ReadImport()
+    {
+        var name = Take("*") ? null : ReadName();
+        var alias = Take("as") ? ReadWord() : name;
+        return (name, alias ?? "");
+    }
 
     private List<string?> ReadDecorators()
     {

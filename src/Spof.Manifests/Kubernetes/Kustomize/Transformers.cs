@@ -126,8 +126,9 @@ internal sealed class Transformers(
             );
         }
 
-        var version =
-            (entry["newTag"].Text is { } tag ? ":" + tag : "") + (entry["digest"].Text is { } digest ? "@" + digest : "");
+        var tagSuffix = entry["newTag"].Text is { } tag ? ":" + tag : "";
+        var digestSuffix = entry["digest"].Text is { } digest ? "@" + digest : "";
+        var version = tagSuffix + digestSuffix;
         foreach (var image in images)
         {
             var text = image.Value.Text ?? "";
