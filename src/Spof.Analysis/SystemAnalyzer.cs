@@ -15,12 +15,19 @@ public static class SystemAnalyzer
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">The order asked for is smaller than 1, or the load factor is below zero.</exception>
     /// <exception cref="OperationCanceledException"><paramref name="cancellation"/> was cancelled.</exception>
-    public static Assessment Analyse(SystemModel system, AnalysisOptions options, CancellationToken cancellation)
+    public static Assessment Analyse(SystemModel system, AnalysisOptions options, CancellationToken cancellation) =>
+        InternalErrors.RunPhase("analyzing the system", () => AnalyzeTargets(system, options, cancellation));
+
+    private static Assessment AnalyzeTargets(SystemModel system, AnalysisOptions options, CancellationToken cancellation)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MaxOrder, 1);
         var targets = LoadScale
             .Apply(system, options.LoadFactor)
-            .Targets.Select(t => TargetAnalysis.AnalyzeTarget(t, options, cancellation))
+            .Targets.Select(t =>
+                InternalErrors.RunPhase($"analyzing the target '{t.Id}'", () =>
+                    TargetAnalysis.AnalyzeTarget(t, options, cancellation)
+                )
+            )
             .ToArray();
         var findings = SystemFindings.FindInSystem(system, targets);
         TargetAssessment[] answers = [.. targets.Select(t => WithAdvice(t, system, findings, options, cancellation))];

@@ -61,7 +61,11 @@ public sealed class CodeReader
         }
 
         var model = await ReadProjectsAsync(new CodeReading(root, options, progress, cancellationToken), discovery, discovered);
-        cache?.Store(model);
+        if (!model.Gaps.Any(gap => gap.IsInternalError))
+        {
+            cache?.Store(model);
+        }
+
         return model;
     }
 

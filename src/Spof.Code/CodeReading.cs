@@ -57,11 +57,13 @@ internal sealed class CodeReading
         Extract(order);
         RegisteredElsewhere.LeaveOut(order, _readings);
         UnusedClients.AskOthers(order, _readings, _parallel.CancellationToken);
-        Parallel.ForEach(_readings.Values, _parallel, reading => Guarded(reading.File, reading.Map));
+        Parallel.ForEach(_readings.Values, _parallel, reading =>
+            Guarded(reading.File, "mapping the dependencies of a project", reading.Map)
+        );
         Parallel.ForEach(
             _readings.Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console),
             _parallel,
-            reading => Guarded(reading.File, () =>
+            reading => Guarded(reading.File, "following the entry points of a project", () =>
                 {
                     reading.Work = WorkOf(reading, order);
                     reading.LeaveOutIdleClients();
@@ -153,7 +155,7 @@ internal sealed class CodeReading
         var sources = new SourceSet(_root);
         var analyzerConfigs = new AnalyzerConfigFiles(_root, _isExcluded);
         var catalogues = new CatalogueFiles(_root, _isExcluded);
-        Parallel.ForEach(projects, _parallel, project => Guarded(project, () =>
+        Parallel.ForEach(projects, _parallel, project => Guarded(project, "loading a project", () =>
             {
                 var reading = _readings[project.Path];
                 reading.References = resolver.Resolve(project, order.ClosureOf(project));
@@ -175,7 +177,7 @@ internal sealed class CodeReading
     {
         foreach (var project in projects)
         {
-            Guarded(project, () =>
+            Guarded(project, "compiling a project", () =>
                 _readings[project.Path]
                     .Compile(order.ClosureOf(project).Select(p => _readings[p.Path].Compilation).OfType<CSharpCompilation>())
             );
@@ -204,7 +206,7 @@ internal sealed class CodeReading
         var progress = new ProjectProgress(_progress, _readings.Count);
         Parallel.ForEach(_readings.Values, _parallel, reading =>
             progress.Run(_root.Relative(reading.File.Path), () =>
-                Guarded(reading.File, () =>
+                Guarded(reading.File, "analyzing the code of a project", () =>
                     reading.Extract(facts, _options.Environment, users.UsersOfLibrary(reading), _parallel.CancellationToken)
                 )
             )
@@ -250,13 +252,13 @@ internal sealed class CodeReading
         );
 
     /// <summary>One project that cannot be read must not cost the others: whatever went wrong becomes a gap that names it.</summary>
-    private void Guarded(ProjectFile project, Action read)
+    private void Guarded(ProjectFile project, string phase, Action read)
     {
         try
         {
             read();
         }
-        catch (Exception e) when (e is not OperationCanceledException)
+        catch (Exception e) when (Reasons.IsCausedByInput(e))
         {
             _gaps.Add(
                 new Gap(
@@ -265,6 +267,10 @@ internal sealed class CodeReading
                     GapKind.Error
                 )
             );
+        }
+        catch (Exception e) when (!InternalErrors.IsCancellation(e))
+        {
+            _gaps.Add(InternalErrors.ToGap(e, _root.At(project.Path), phase));
         }
     }
 

@@ -6,6 +6,10 @@ namespace Spof.Files;
 /// <summary>Says why something could not be read, without the machine path that exception messages carry.</summary>
 internal static class Reasons
 {
+    /// <summary>Returns true for the exceptions that an unreadable or malformed file causes. Any other exception is a bug in this tool.</summary>
+    public static bool IsCausedByInput(Exception exception) =>
+        exception is IOException or UnauthorizedAccessException or XmlException or JsonException or InvalidDataException;
+
     public static string ReasonOfException(Exception exception) =>
         exception switch
         {

@@ -21,7 +21,10 @@ internal sealed class TargetLinker(
     /// <summary>By the id of each target: what leads into other repositories. Empty unless a fragment is made.</summary>
     public Dictionary<string, OpenEnds> Ends { get; } = new(StringComparer.Ordinal);
 
-    public DeploymentTarget Link(TargetDeclaration declaration, TargetRole role)
+    public DeploymentTarget Link(TargetDeclaration declaration, TargetRole role) =>
+        InternalErrors.RunPhase($"linking the target '{declaration.Id}'", () => LinkDeclaration(declaration, role));
+
+    private DeploymentTarget LinkDeclaration(TargetDeclaration declaration, TargetRole role)
     {
         var graph = NewGraph(declaration);
         var deployed = declaration.Workloads.ToDictionary(w => w.Id, Deployed, StringComparer.Ordinal);

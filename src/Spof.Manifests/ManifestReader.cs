@@ -6,13 +6,22 @@ namespace Spof.Manifests;
 /// <summary>Reads every manifest below a folder.</summary>
 public static class ManifestReader
 {
+    private static readonly SourcePosition WholeTree = new(".", 1);
+
     /// <summary>
     /// Walks the tree once, opens what may be a manifest, and lets each format read the files it claims. Bad input becomes a
     /// <see cref="Gap"/>; the same tree gives the same model.
     /// </summary>
     /// <exception cref="DirectoryNotFoundException">The root does not exist.</exception>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    public static ManifestModel Read(ManifestReaderOptions options, CancellationToken cancellation = default)
+    public static ManifestModel Read(ManifestReaderOptions options, CancellationToken cancellation = default) =>
+        Read(options, ManifestFormats.All, cancellation);
+
+    internal static ManifestModel Read(
+        ManifestReaderOptions options,
+        IReadOnlyList<IManifestFormat> formats,
+        CancellationToken cancellation
+    )
     {
         if (!Directory.Exists(options.Root))
         {
@@ -33,12 +42,8 @@ public static class ManifestReader
         };
         reading.AddGaps(gaps);
 
-        var formats = ManifestFormats.All;
-
         // On one thread: the parsers of YamlDotNet 18.1.0 share one pool of buffers, so that two of them take twice the CPU time and end no sooner.
-        var owners = paths.ConvertAll(path =>
-            Classify(path, reading.Files, Chart.IsPart(path, reading.Files) ? [] : formats, cancellation)
-        );
+        var owners = paths.ConvertAll(path => Classify(path, reading, Chart.IsPart(path, reading.Files) ? [] : formats));
         var ofTests = owners.Where(o => o.Format is not null && Chart.IsTest(o.Path, reading.Files)).ToHashSet();
         reading.AddGaps(
             ofTests.Select(o => new Gap(
@@ -57,10 +62,12 @@ public static class ManifestReader
                 reading.AddInput(file.Path, format.Name);
             }
 
-            format.Read(claimed, reading);
+            reading.Isolate(WholeTree, $"reading all {format.Name} files", () => format.Read(claimed, reading));
         }
 
-        Clouds.AzureDeveloperProject.All(reading).ToList().ForEach(project => project.Join());
+        reading.Isolate(WholeTree, "reading azure.yaml files", () =>
+            Clouds.AzureDeveloperProject.All(reading).ToList().ForEach(project => project.Join())
+        );
         var unused = Clouds.CloudFormat.UnusedStatements(
             [.. owners.Where(o => o.Format is Clouds.CloudFormat).Select(o => o.File!)],
             reading
@@ -71,19 +78,21 @@ public static class ManifestReader
             .Where(o => o.Format is not null)
             .Select(o => o.File!.Folder)
             .ToHashSet(StringComparer.Ordinal);
-        reading.AddGaps(UnreadFormats.Gaps(unread, reading.Files, manifestFolders, reading.HasCluster));
+        UnreadFormats.AddGaps(unread, reading, manifestFolders);
         return reading.ToModel() with { UnusedStatements = [.. unused] };
     }
 
     private static (string Path, ManifestFile? File, IManifestFormat? Format) Classify(
         string path,
-        FileSet files,
-        IReadOnlyList<IManifestFormat> formats,
-        CancellationToken cancellation
+        ManifestReading reading,
+        IReadOnlyList<IManifestFormat> formats
     )
     {
-        cancellation.ThrowIfCancellationRequested();
-        var format = formats.FirstOrDefault(f => f.IsCandidate(path) && files.Open(path) is { } file && f.Claims(file));
-        return (path, format is null ? null : files.Open(path), format);
+        reading.Cancellation.ThrowIfCancellationRequested();
+        IManifestFormat? format = null;
+        reading.Isolate(new(path, 1), "detecting the file format", () =>
+            format = formats.FirstOrDefault(f => f.IsCandidate(path) && reading.Files.Open(path) is { } file && f.Claims(file))
+        );
+        return (path, format is null ? null : reading.Files.Open(path), format);
     }
 }

@@ -74,7 +74,7 @@ internal static class CommandLine
             // Whatever else is thrown is a fault of the tool: the user gets one line and an exit code that is none of a finding.
             await SayAsync(
                 error,
-                $"internal error ({problem.GetType().Name}: {problem.Message.Trim()}). Please report it with the stack trace from -v diagnostic."
+                $"{InternalErrors.Describe(problem)}. Please report it with the stack trace from -v diagnostic."
             );
             if (ScanOptions.IsDiagnostic(parsed))
             {

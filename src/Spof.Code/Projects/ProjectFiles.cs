@@ -76,12 +76,17 @@ internal sealed class ProjectFiles(ScanRoot root, Func<string, bool> isExcluded,
         {
             return _files[project.Path] = _reader.Read(project.Path, project.Solution);
         }
-        catch (Exception e) when (e is not OperationCanceledException)
+        catch (Exception e) when (Reasons.IsCausedByInput(e))
         {
             var at = e is XmlException { LineNumber: > 0 } x
                 ? root.At(project.Path, x.LineNumber, Math.Max(x.LinePosition, 1))
                 : root.At(project.Path);
             gaps.Add(new Gap(at, $"Project cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error));
+            return null;
+        }
+        catch (Exception e) when (!InternalErrors.IsCancellation(e))
+        {
+            gaps.Add(InternalErrors.ToGap(e, root.At(project.Path), "evaluating a project file"));
             return null;
         }
     }

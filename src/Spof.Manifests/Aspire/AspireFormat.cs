@@ -23,7 +23,7 @@ internal sealed class AspireFormat : IManifestFormat
         var manifests = claimed.ToLookup(manifest =>
             Clouds.CloudRoot.Nearest(hosts, host => host.Path, manifest.Path).FirstOrDefault()
         );
-        hosts.ForEach(host => ReadHost(host, manifests[host], reading));
+        hosts.ForEach(host => reading.Isolate(host.Start, "reading an AppHost", () => ReadHost(host, manifests[host], reading)));
         foreach (var manifest in manifests[null])
         {
             var model = NewModel(new(manifest, reading.Files), reading, isPublished: true);

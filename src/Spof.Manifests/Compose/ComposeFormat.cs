@@ -43,7 +43,9 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
         var groups = new ComposeGrouping(reading).Groups(current);
         foreach (var (group, name) in ComposeProjectName.Assign(groups, reading.SystemName))
         {
-            reading.AddTarget(new ComposeTargetReader(group, name, proxies, reading).Read());
+            reading.Isolate(new(group.Files[0], 1), "reading a Compose project", () =>
+                reading.AddTarget(new ComposeTargetReader(group, name, proxies, reading).Read())
+            );
         }
     }
 }

@@ -69,6 +69,10 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         {
             AddGap(failure.At ?? at, failure.Message, GapKind.Error);
         }
+        catch (Exception exception) when (exception is not EvaluationException && !InternalErrors.IsCancellation(exception))
+        {
+            reading.AddGap(InternalErrors.ToGap(exception, at ?? start, $"evaluating {format}"));
+        }
     }
 
     /// <summary>Computes a value; where that fails, it is a gap and the value is unknown.</summary>

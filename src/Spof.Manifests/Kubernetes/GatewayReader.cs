@@ -12,13 +12,11 @@ internal sealed class GatewayReader(ObjectSet objects)
 
     public List<Gap> Gaps { get; } = [];
 
-    public void Read()
-    {
-        foreach (var route in objects.OfKind("HTTPRoute").Concat(objects.OfKind("GRPCRoute")).Concat(objects.OfKind("TCPRoute")))
-        {
-            Read(route);
-        }
-    }
+    public void Read() =>
+        objects.ReadEach(
+            objects.OfKind("HTTPRoute").Concat(objects.OfKind("GRPCRoute")).Concat(objects.OfKind("TCPRoute")),
+            Read
+        );
 
     private void Read(KubernetesObject route)
     {

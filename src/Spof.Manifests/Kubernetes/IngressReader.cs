@@ -16,7 +16,7 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
 
     public void Read()
     {
-        foreach (var ingress in objects.OfKind("Ingress"))
+        objects.ReadEach(objects.OfKind("Ingress"), ingress =>
         {
             if (CanaryMark(ingress) is { } mark)
             {
@@ -28,7 +28,7 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
             {
                 Read(ingress);
             }
-        }
+        });
     }
 
     private static SourcePosition? CanaryMark(KubernetesObject ingress)

@@ -101,13 +101,18 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             .. content.Files.SelectMany(f => f.Yaml.Errors).Select(e => e.ToGap()),
             .. content.Rendered.SelectMany(d => d.Gaps),
         ];
-        var target = Declare(content, reading, gaps);
+        TargetDeclaration? target = null;
+        var start = content
+            .Rendered.Select(d => d.At)
+            .Concat(content.Files.Select(f => f.Start))
+            .FirstOrDefault(new SourcePosition(".", 1));
+        reading.Isolate(start, "reading a Kubernetes target", () => target = Declare(content, reading, gaps));
         reading.AddGaps(
             content.IsVariant ? []
             : content.OtherEnvironment is null ? gaps
             : gaps.Select(g => g with { Scale = null })
         );
-        if (target is not { Workloads: [], Names: [], Routes: [] })
+        if (target is not (null or { Workloads: [], Names: [], Routes: [] }))
         {
             reading.AddTarget(target with { Gaps = content.IsVariant ? [.. gaps] : [] });
         }
@@ -115,12 +120,12 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
 
     private TargetDeclaration Declare(ClusterContent content, ManifestReading reading, List<Gap> gaps)
     {
-        var (objects, objectGaps) = ObjectReader.Read(content.Objects);
+        var (objects, objectGaps) = ObjectReader.Read(content.Objects, reading);
         var (workloads, workloadGaps) = new WorkloadReader(objects, new ConfigurationValues(objects), reading).Read();
         var pods = new PodIndex(workloads);
         var services = new ServiceReader(objects, pods);
         services.Read();
-        var operators = new OperatorReader(objects).Read().ToList();
+        var operators = new OperatorReader(objects).Read();
         var names = WithoutDoubles(services.Names, operators.SelectMany(o => o.Names));
         var clusters = ClusterDetection.Find(
             [

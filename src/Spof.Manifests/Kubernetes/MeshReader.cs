@@ -27,10 +27,7 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
 
     public void Read()
     {
-        foreach (var service in objects.OfKind("VirtualService"))
-        {
-            ReadVirtualService(service);
-        }
+        objects.ReadEach(objects.OfKind("VirtualService"), ReadVirtualService);
 
         Gaps.AddRange(
             from rule in objects.OfKind("DestinationRule")

@@ -16,13 +16,7 @@ internal sealed class NetworkPolicyReader(ObjectSet objects, PodIndex pods)
     /// <summary>One for each policy that names pods of its own namespace which no workload has.</summary>
     public List<Gap> Gaps { get; } = [];
 
-    public void Read()
-    {
-        foreach (var policy in objects.OfKind("NetworkPolicy"))
-        {
-            Read(policy);
-        }
-    }
+    public void Read() => objects.ReadEach(objects.OfKind("NetworkPolicy"), Read);
 
     private void Read(KubernetesObject policy)
     {

@@ -13,7 +13,11 @@ internal sealed class ObjectReader
     private readonly List<Gap> _gaps = [];
 
     /// <param name="documents">Objects, and lists of them.</param>
-    public static (ObjectSet Objects, IReadOnlyList<Gap> Gaps) Read(IEnumerable<YamlNode> documents)
+    /// <param name="reading">The scan.</param>
+    public static (ObjectSet Objects, IReadOnlyList<Gap> Gaps) Read(
+        IEnumerable<YamlNode> documents,
+        Scanning.ManifestReading reading
+    )
     {
         var reader = new ObjectReader();
         foreach (var document in documents)
@@ -32,7 +36,7 @@ internal sealed class ObjectReader
             );
         }
 
-        return (new ObjectSet(reader._inOrder), reader._gaps);
+        return (new ObjectSet(reader._inOrder, reading), reader._gaps);
     }
 
     private void AddObject(YamlNode node, string? listVersion, string? listKind)

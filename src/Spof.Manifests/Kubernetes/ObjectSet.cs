@@ -7,9 +7,11 @@ internal sealed class ObjectSet
 {
     private readonly Dictionary<string, List<KubernetesObject>> _byKind = new(StringComparer.Ordinal);
     private readonly Dictionary<(string, string, string), KubernetesObject> _byName = [];
+    private readonly Scanning.ManifestReading _reading;
 
-    public ObjectSet(IReadOnlyList<KubernetesObject> objects)
+    public ObjectSet(IReadOnlyList<KubernetesObject> objects, Scanning.ManifestReading reading)
     {
+        _reading = reading;
         All = objects;
         foreach (var item in objects)
         {
@@ -22,6 +24,15 @@ internal sealed class ObjectSet
     public IReadOnlyList<KubernetesObject> All { get; }
 
     public IReadOnlyList<KubernetesObject> OfKind(string kind) => _byKind.TryGetValue(kind, out var found) ? found : [];
+
+    /// <summary>Reads each object separately, so that an internal error loses only that object.</summary>
+    public void ReadEach(IEnumerable<KubernetesObject> objects, Action<KubernetesObject> read)
+    {
+        foreach (var item in objects)
+        {
+            _reading.Isolate(item.At, "reading a Kubernetes object", () => read(item));
+        }
+    }
 
     public KubernetesObject? Find(string kind, string ns, string name) => _byName.GetValueOrDefault((kind, ns, name));
 }

@@ -7,13 +7,14 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>Turns operator resources into workloads with replication and the host names that the operator makes.</summary>
 internal sealed class OperatorReader(ObjectSet objects)
 {
-    public IEnumerable<(WorkloadDeclaration Workload, IReadOnlyList<NameDeclaration> Names)> Read()
+    public List<(WorkloadDeclaration Workload, IReadOnlyList<NameDeclaration> Names)> Read()
     {
-        foreach (var resource in objects.All)
+        var found = new List<(WorkloadDeclaration, IReadOnlyList<NameDeclaration>)>();
+        objects.ReadEach(objects.All, resource =>
         {
             if (OperatorCatalog.Find(resource.Group, resource.Kind) is not { } known)
             {
-                continue;
+                return;
             }
 
             var parts = known.Parts.Where(p => Exists(p, resource)).ToList();
@@ -21,9 +22,10 @@ internal sealed class OperatorReader(ObjectSet objects)
             foreach (var part in parts)
             {
                 var names = part.Names.Select(n => Name(resource, part, n.Pattern, n.Serves));
-                yield return (Workload(resource, known, part, coordinators), [.. names]);
+                found.Add((Workload(resource, known, part, coordinators), [.. names]));
             }
-        }
+        });
+        return found;
     }
 
     private static bool Exists(OperatorPart part, KubernetesObject resource) =>

@@ -59,6 +59,10 @@ internal sealed class Rendering(ManifestReading reading, string format)
         {
             Gaps.Add(new Gap(failure.At ?? at, $"{format}: {failure.Message.TrimEnd('.')}.", GapKind.Error));
         }
+        catch (Exception exception) when (!InternalErrors.IsCancellation(exception))
+        {
+            reading.AddGap(InternalErrors.ToGap(exception, at, $"rendering {format}"));
+        }
     }
 
     /// <summary>Files of values, one over the other.</summary>

@@ -16,13 +16,7 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
 
     public List<Unknown> Unknowns { get; } = [];
 
-    public void Read()
-    {
-        foreach (var service in objects.OfKind("Service"))
-        {
-            Read(service);
-        }
-    }
+    public void Read() => objects.ReadEach(objects.OfKind("Service"), Read);
 
     private void Read(KubernetesObject service)
     {

@@ -45,7 +45,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         var workloads = new List<WorkloadReading>();
         var gaps = new List<Gap>(_scaling.WithoutTarget(objects));
         var replaced = objects.OfKind("Rollout").Select(ReferenceOf).OfType<KubernetesObject>().ToHashSet();
-        foreach (var source in Kinds.SelectMany(objects.OfKind).Where(s => !replaced.Contains(s)))
+        objects.ReadEach(Kinds.SelectMany(objects.OfKind).Where(s => !replaced.Contains(s)), source =>
         {
             if (WhyNotRunning(source) is { } reason)
             {
@@ -55,7 +55,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             {
                 workloads.Add(Workload(source));
             }
-        }
+        });
 
         gaps.AddRange(workloads.SelectMany(MissingConfiguration));
         return (DisruptionBudgets.WithSharedBudgets(workloads), gaps);

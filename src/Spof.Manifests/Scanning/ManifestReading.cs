@@ -42,6 +42,10 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
 
     public void AddGaps(IEnumerable<Gap> gaps) => _gaps.AddRange(gaps);
 
+    /// <summary>Runs the work for one unit of input. An exception becomes a gap of the scan, even if the unit is a variant that is not analyzed.</summary>
+    /// <inheritdoc cref="InternalErrors.Isolate"/>
+    public void Isolate(SourcePosition at, string phase, Action work) => InternalErrors.Isolate(at, phase, AddGap, work);
+
     /// <summary>Notes that a file was read; the first format that says so names it.</summary>
     public void AddInput(string path, string format) => _inputs.TryAdd(path, format);
 

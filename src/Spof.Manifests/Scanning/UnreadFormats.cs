@@ -13,65 +13,69 @@ internal static class UnreadFormats
     private const string Yarp = "yarp";
 
     /// <param name="unclaimed">Paths that no format claimed, in ordinal order.</param>
-    /// <param name="files">The scanned tree.</param>
+    /// <param name="reading">The scan, which receives the gaps.</param>
     /// <param name="manifestFolders">Folders that hold manifests that were read.</param>
-    /// <param name="hasCluster">True when manifests of a cluster were read.</param>
-    public static IEnumerable<Gap> Gaps(
-        IReadOnlyList<string> unclaimed,
-        FileSet files,
-        IReadOnlySet<string> manifestFolders,
-        bool hasCluster
-    )
+    public static void AddGaps(IReadOnlyList<string> unclaimed, ManifestReading reading, IReadOnlySet<string> manifestFolders)
     {
-        var units = new UnreadUnits(hasCluster);
+        var files = reading.Files;
+        var units = new UnreadUnits(reading.HasCluster);
         foreach (
             var path in unclaimed.Where(p =>
                 !RootedPath.FoldersAround(p).Any(folder => folder.Length > 0 && Kubernetes.Helm.Chart.IsAt(folder, files))
             )
         )
         {
-            if (FormatRecognition.RecognizeFormat(path, files) is { } format)
-            {
-                if (
-                    format == UnreadFormat.Cdk
-                    && manifestFolders.Any(folder =>
-                        RootedPath.FileName(folder) == Files.ToolFolders.CdkOutput
-                        && RootedPath.FoldersAround(path).Contains(RootedPath.Folder(folder))
-                    )
-                )
-                {
-                    continue;
-                }
-
-                units.AddFile(path, format);
-                if (format.IsYaml && files.Open(path)?.Yaml.Break is { } broken)
-                {
-                    yield return broken.ToGap();
-                }
-            }
-            else if (CommandsOf(path, files) is { } commands)
-            {
-                yield return commands;
-            }
-            else if (ProxyOf(path, files) is { } proxy)
-            {
-                // The settings of a gateway project belong to the system; a file of another proxy may be an example.
-                var kind = proxy == Yarp && manifestFolders.Count > 0 ? GapKind.Unread : GapKind.Note;
-                yield return new Gap(
-                    new SourcePosition(path, 1),
-                    $"no container that uses this {proxy} configuration was found in the scanned manifests",
-                    kind
-                );
-            }
-            else if (FaultOf(path, files, manifestFolders) is { } fault)
-            {
-                yield return fault;
-            }
+            reading.Isolate(new(path, 1), "detecting the file format", () =>
+                reading.AddGaps(InspectFile(path, files, manifestFolders, units))
+            );
         }
 
-        foreach (var gap in units.Gaps())
+        reading.AddGaps(units.Gaps());
+    }
+
+    private static IEnumerable<Gap> InspectFile(
+        string path,
+        FileSet files,
+        IReadOnlySet<string> manifestFolders,
+        UnreadUnits units
+    )
+    {
+        if (FormatRecognition.RecognizeFormat(path, files) is { } format)
         {
-            yield return gap;
+            if (
+                format == UnreadFormat.Cdk
+                && manifestFolders.Any(folder =>
+                    RootedPath.FileName(folder) == Files.ToolFolders.CdkOutput
+                    && RootedPath.FoldersAround(path).Contains(RootedPath.Folder(folder))
+                )
+            )
+            {
+                yield break;
+            }
+
+            units.AddFile(path, format);
+            if (format.IsYaml && files.Open(path)?.Yaml.Break is { } broken)
+            {
+                yield return broken.ToGap();
+            }
+        }
+        else if (CommandsOf(path, files) is { } commands)
+        {
+            yield return commands;
+        }
+        else if (ProxyOf(path, files) is { } proxy)
+        {
+            // The settings of a gateway project belong to the system; a file of another proxy may be an example.
+            var kind = proxy == Yarp && manifestFolders.Count > 0 ? GapKind.Unread : GapKind.Note;
+            yield return new Gap(
+                new SourcePosition(path, 1),
+                $"no container that uses this {proxy} configuration was found in the scanned manifests",
+                kind
+            );
+        }
+        else if (FaultOf(path, files, manifestFolders) is { } fault)
+        {
+            yield return fault;
         }
     }
 

@@ -50,6 +50,10 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public GapSubject Subject { get; init; }
 
+    /// <summary>True if a bug in this tool caused the gap. The gate does not pass with such a gap.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsInternalError { get; init; }
+
     /// <summary>Of an autoscaler of the judged environment whose workload is missing: what it offers to other repositories.</summary>
     [JsonIgnore]
     public SharedName? Scale { get; init; }

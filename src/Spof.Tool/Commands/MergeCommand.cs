@@ -127,7 +127,7 @@ internal static class MergeCommand
 
                     // What is the best change cannot be told from a part of the entry points.
                     var found = SystemAnalyzer.Analyse(
-                        FragmentMerge.Merge(opened, settings, affected),
+                        InternalErrors.RunPhase("merging fragments", () => FragmentMerge.Merge(opened, settings, affected)),
                         new() { Advice = affected is null },
                         limited
                     );

@@ -116,7 +116,7 @@ internal sealed class Reports : IDisposable
             _ when _style.IsNewOnly => () => ChangeReport.WriteText(text, _assessment, screen, _style.Detail),
             _ => new TextReport(text, _assessment, _style.Detail, _style.Commands, screen).Write,
         };
-        write();
+        InternalErrors.RunPhase($"writing the {format} report", write);
     }
 
     /// <summary>An Open-PSA file holds one target: of several that are judged, each gets a file with its name.</summary>

@@ -22,6 +22,18 @@ internal static class Gate
         string? asked = null
     )
     {
+        // The failed unit may hold anything, so it also rules out the answer that there is nothing to analyze.
+        if (
+            failOn != FindingLevel.None
+            && assessment.System.Gaps.FirstOrDefault(g => g is { IsInternalError: true, IsError: true }) is { } fault
+        )
+        {
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"inconclusive: internal error in {SafeText.MakeSafe(fault.At.ToString())}"
+            );
+        }
+
         var judged = assessment.System.JudgedTargets.ToArray();
         if (NothingToAnalyse.Because(assessment.System, judged, asked) is { } reason)
         {

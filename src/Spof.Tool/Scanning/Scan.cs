@@ -48,17 +48,14 @@ internal static class Scan
         }
 
         RefuseUnknownEnvironment(request, code, declared);
-        var linked = link(
-            code,
-            declared,
-            new LinkOptions
-            {
-                SystemName = SystemName(request, code),
-                Settings = request.Settings,
-                Environment = request.Environment,
-                JudgedTarget = request.Target,
-            }
-        );
+        var options = new LinkOptions
+        {
+            SystemName = SystemName(request, code),
+            Settings = request.Settings,
+            Environment = request.Environment,
+            JudgedTarget = request.Target,
+        };
+        var linked = InternalErrors.RunPhase("linking code and manifests", () => link(code, declared, options));
         var system = systemOf(linked);
         return request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Judged)
             ? throw new UserError(

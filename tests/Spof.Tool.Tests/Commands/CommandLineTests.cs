@@ -148,7 +148,7 @@ public sealed class CommandLineTests : IDisposable
 
         Assert.Equal(2, code);
         Assert.StartsWith(
-            "spof: internal error (InvalidOperationException: the pen broke). Please report it with the stack trace from -v diagnostic.",
+            "spof: internal error (InvalidOperationException in CommandLineTests.Write). Please report it with the stack trace from -v diagnostic.",
             error.ToString(),
             StringComparison.Ordinal
         );

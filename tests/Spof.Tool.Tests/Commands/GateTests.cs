@@ -98,6 +98,22 @@ public sealed class GateTests
     }
 
     [Fact]
+    public void An_internal_error_in_one_file_makes_the_gate_inconclusive()
+    {
+        var gap = InternalErrors.ToGap(new FormatException(), new("deploy/db.yaml", 1), "reading a Kubernetes object");
+
+        var result = Gate.JudgeAssessment(Of(null, TargetRole.Judged, gap), FindingLevel.Error, strict: false);
+        var ordinary = Gate.JudgeAssessment(
+            Of(null, TargetRole.Judged, gap with { IsInternalError = false }),
+            FindingLevel.Error,
+            strict: false
+        );
+
+        Assert.Equal(new GateResult(ExitCode.Incomplete, "inconclusive: internal error in deploy/db.yaml:1"), result);
+        Assert.Equal(ExitCode.Passed, ordinary.Code);
+    }
+
+    [Fact]
     public void A_development_target_never_trips_the_gate() =>
         Assert.Equal(
             ExitCode.Passed,

@@ -1,0 +1,87 @@
+using System.Diagnostics;
+
+namespace Spof.Model;
+
+/// <summary>
+/// Handles exceptions that are bugs in this tool. Inside one unit of input, such as a file, chart or project, the exception becomes a gap.
+/// Outside of a unit, it ends the command. Descriptions omit the exception message, because it can quote a secret from a scanned file.
+/// </summary>
+public static class InternalErrors
+{
+    private const string PhaseKey = "spof.phase";
+
+    /// <summary>Runs the work for one unit of input. Cancellation passes through.</summary>
+    /// <param name="at">The file that defines the unit.</param>
+    /// <param name="phase">The work, as it follows the word "while": "reading a Compose project". It must not contain scanned text.</param>
+    /// <param name="report">Receives the gap if the work throws.</param>
+    /// <param name="work">The work.</param>
+    public static void Isolate(SourcePosition at, string phase, Action<Gap> report, Action work)
+    {
+        try
+        {
+            work();
+        }
+        catch (Exception exception) when (!IsCancellation(exception))
+        {
+            report(ToGap(exception, at, phase));
+        }
+    }
+
+    /// <summary>Creates the gap for a unit whose reader threw. The parameters are those of <see cref="Isolate"/>.</summary>
+    public static Gap ToGap(Exception exception, SourcePosition at, string phase) =>
+        new(at, $"Internal error while {phase} ({DescribeCause(exception)}). Please report it.", GapKind.Error)
+        {
+            IsInternalError = true,
+        };
+
+    /// <summary>Runs work that belongs to no single input. An exception passes through and keeps the innermost phase for <see cref="Describe"/>.</summary>
+    /// <param name="phase">The work, as it follows the word "while": "linking the target 'k8s'".</param>
+    /// <param name="work">The work.</param>
+    public static T RunPhase<T>(string phase, Func<T> work)
+    {
+        try
+        {
+            return work();
+        }
+        catch (Exception exception) when (!exception.Data.Contains(PhaseKey))
+        {
+            exception.Data[PhaseKey] = phase;
+            throw;
+        }
+    }
+
+    /// <inheritdoc cref="RunPhase{T}"/>
+    public static void RunPhase(string phase, Action work) => RunPhase(phase, () =>
+        {
+            work();
+            return true;
+        });
+
+    /// <summary>Describes an exception that ended a command: "internal error while linking (FormatException in Linker.Link)".</summary>
+    public static string Describe(Exception exception) =>
+        exception.Data[PhaseKey] is string phase
+            ? $"internal error while {phase} ({DescribeCause(exception)})"
+            : $"internal error ({DescribeCause(exception)})";
+
+    /// <summary>Returns true if the exception stops the scan on request, also when a parallel loop has wrapped it.</summary>
+    public static bool IsCancellation(Exception exception) =>
+        exception is OperationCanceledException
+        || (exception is AggregateException all && all.InnerExceptions.Any(IsCancellation));
+
+    /// <summary>The exception type and the innermost method of this tool. The Native AOT build has no method names.</summary>
+    private static string DescribeCause(Exception exception)
+    {
+        var cause = exception is AggregateException ? exception.GetBaseException() : exception;
+        foreach (var frame in new StackTrace(cause).GetFrames())
+        {
+            if (DiagnosticMethodInfo.Create(frame) is { DeclaringTypeName: ['S', 'p', 'o', 'f', ..] type } method)
+            {
+                // A lambda is a method of a generated nested type, and its own name contains that of the enclosing method.
+                var outerType = type.Split('+')[0].Split('.')[^1];
+                return $"{cause.GetType().Name} in {outerType}.{method.Name}";
+            }
+        }
+
+        return cause.GetType().Name;
+    }
+}
