@@ -53,9 +53,9 @@ internal sealed class FolderWalk(ScanRoot root, ICollection<Gap> gaps)
                     {
                         folders.Add(entry);
                     }
-                    else if (ScanRoot.Target(entry) is { } target && root.Contains(target))
+                    else if (root.Resolve(entry.FullName) is { } target)
                     {
-                        OnLink(entry.FullName, Path.TrimEndingDirectorySeparator(target));
+                        OnLink(entry.FullName, target);
                     }
                 }
             }
@@ -99,12 +99,31 @@ internal sealed class FolderWalk(ScanRoot root, ICollection<Gap> gaps)
 
     private bool IsInside(FileSystemInfo entry, string word)
     {
-        if (entry.LinkTarget is null || root.Contains(entry.FullName))
+        if (entry.LinkTarget is null || (root.Resolve(entry.FullName) is { } target && !IsGenerated(target)))
         {
             return true;
         }
 
-        gaps.Add(new Gap(root.At(entry.FullName), $"The {word} is a link to a path outside the scanned root; not followed."));
+        gaps.Add(root.CreateLinkGap(entry.FullName, word));
         return false;
+    }
+
+    /// <summary>True if a walk from the root would skip the path, because a build or a package manager filled its folder.</summary>
+    private bool IsGenerated(string path)
+    {
+        var (folder, use, isFilled) = (root.Path, (FolderUse?)FolderUse.Source, false);
+        foreach (var name in Path.GetRelativePath(root.Path, path).Split(Path.DirectorySeparatorChar).SkipLast(1))
+        {
+            folder = Path.Join(folder, name);
+            if (use is null || !Directory.Exists(folder))
+            {
+                break;
+            }
+
+            var own = ToolFolders.UseOf(use.Value, name);
+            (isFilled, use) = ToolFolders.JudgeFolder(own, name, own == FolderUse.Source ? [] : Entries(folder));
+        }
+
+        return isFilled;
     }
 }

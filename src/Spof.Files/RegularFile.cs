@@ -37,8 +37,7 @@ internal static class RegularFile
     /// <exception cref="IOException">The file does not exist or is no regular file.</exception>
     public static void Require(string path)
     {
-        FileSystemInfo file = new FileInfo(path);
-        var target = file.LinkTarget is null ? path : file.ResolveLinkTarget(returnFinalTarget: true)?.FullName ?? path;
+        var target = new FileInfo(path).LinkTarget is null ? path : RealPath.Resolve(path) ?? path;
 
         // Everything but a regular file has the length 0, so that only empty files need the second look.
         if (!OperatingSystem.IsWindows() && new FileInfo(target).Length == 0 && TypeOf(target) != TarEntryType.RegularFile)

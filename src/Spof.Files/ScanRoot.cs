@@ -12,8 +12,9 @@ internal sealed class ScanRoot
     private static readonly StringComparison PathComparison =
         OperatingSystem.IsWindows() || OperatingSystem.IsMacOS() ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
 
-    private readonly ConcurrentDictionary<string, string> _realDirectories = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, string?> _realDirectories = new(StringComparer.Ordinal);
     private readonly string _realPath;
+    private readonly string _realFolder;
 
     /// <param name="path">The root.</param>
     /// <param name="folder">The scanned folder, inside the root; null for the root itself.</param>
@@ -21,7 +22,8 @@ internal sealed class ScanRoot
     {
         Path = System.IO.Path.TrimEndingDirectorySeparator(System.IO.Path.GetFullPath(path));
         Folder = folder is null ? Path : System.IO.Path.TrimEndingDirectorySeparator(System.IO.Path.GetFullPath(folder, Path));
-        _realPath = RealDirectory(Path);
+        _realPath = RealDirectory(Path) ?? Path;
+        _realFolder = RealDirectory(Folder) ?? Folder;
     }
 
     /// <summary>Full path without a trailing separator.</summary>
@@ -32,8 +34,39 @@ internal sealed class ScanRoot
 
     public static StringComparer PathComparer { get; } = StringComparer.FromComparison(PathComparison);
 
-    /// <summary>True when the path lies below the root, links resolved.</summary>
-    public bool Contains(string fullPath) => IsBelow(Path, fullPath) && IsBelow(_realPath, RealPath(fullPath));
+    /// <summary>
+    /// True if the path is below the root, both as it is written and with its links resolved. The contents of folders such as
+    /// <c>.git</c> and <c>node_modules</c> are not part of the root.
+    /// </summary>
+    public bool Contains(string fullPath) => Resolve(fullPath) is not null;
+
+    /// <summary>Returns the path without the links below the root, or null if the root does not contain it.</summary>
+    public string? Resolve(string fullPath)
+    {
+        if (!IsBelow(Path, fullPath) || ResolveLinks(fullPath) is not { } real || !IsBelow(_realPath, real))
+        {
+            return null;
+        }
+
+        // Without a link, such a folder itself may be named, for example to test whether it exists.
+        var resolved = Rebase(real, _realPath, Path);
+        var isLinked = !PathComparer.Equals(resolved, System.IO.Path.TrimEndingDirectorySeparator(fullPath));
+        return ListNames(real).SkipLast(isLinked ? 0 : 1).Any(ToolFolders.IsOne) ? null : resolved;
+    }
+
+    /// <summary>True if the path is written below the root, but a link leads it to a place that the root does not contain.</summary>
+    public bool IsEscapedBy(string fullPath) =>
+        IsBelow(Path, fullPath) && !Contains(fullPath) && ResolveLinks(fullPath) != Rebase(fullPath, Path, _realPath);
+
+    /// <summary>Creates the gap for a link that is not followed.</summary>
+    /// <param name="fullPath">The path of the link.</param>
+    /// <param name="kind">"file" or "folder".</param>
+    public Gap CreateLinkGap(string fullPath, string kind = "file")
+    {
+        var isInside = ResolveLinks(fullPath) is { } real && IsBelow(_realPath, real);
+        var target = isInside ? "into a folder that is not scanned" : "to a path outside the scanned root";
+        return new Gap(At(fullPath), $"The {kind} is a link {target}; not followed.");
+    }
 
     /// <summary>Path relative to the scanned folder with forward slashes; only the file name when it lies outside of the root.</summary>
     public string Relative(string fullPath)
@@ -84,41 +117,27 @@ internal sealed class ScanRoot
             || path[root.Length] == System.IO.Path.DirectorySeparatorChar
         );
 
-    private string RealPath(string fullPath)
-    {
-        if (Target(new FileInfo(fullPath)) is { } target)
-        {
-            fullPath = target;
-        }
+    private static string Rebase(string path, string from, string to) =>
+        System.IO.Path.TrimEndingDirectorySeparator(
+            System.IO.Path.Join(to, path.AsSpan(from.Length).TrimStart(System.IO.Path.DirectorySeparatorChar))
+        );
 
-        return System.IO.Path.GetDirectoryName(fullPath) is { } directory
-            ? System.IO.Path.Join(RealDirectory(directory), System.IO.Path.GetFileName(fullPath))
-            : fullPath;
+    /// <summary>Lists the segments below the scanned folder, which the user chose, or else those below the root.</summary>
+    private string[] ListNames(string realPath)
+    {
+        var top = IsBelow(_realFolder, realPath) ? _realFolder : _realPath;
+        return realPath[top.Length..].Split(System.IO.Path.DirectorySeparatorChar);
     }
 
-    /// <summary>Full path of where a link ends; null for all else.</summary>
-    public static string? Target(FileSystemInfo entry)
+    private string? ResolveLinks(string fullPath)
     {
-        try
+        if (System.IO.Path.GetDirectoryName(fullPath) is not { } directory)
         {
-            return entry.LinkTarget is null ? null : entry.ResolveLinkTarget(returnFinalTarget: true)?.FullName;
+            return fullPath;
         }
-        catch (IOException)
-        {
-            // A link that leads nowhere or in a circle: opening it fails by itself, with a gap where it is opened.
-            return null;
-        }
+
+        return RealDirectory(directory) is { } real ? RealPath.Resolve(real, System.IO.Path.GetFileName(fullPath)) : null;
     }
 
-    private string RealDirectory(string directory) => _realDirectories.GetOrAdd(directory, path =>
-        {
-            if (Target(new DirectoryInfo(path)) is { } target)
-            {
-                path = target;
-            }
-
-            return System.IO.Path.GetDirectoryName(path) is { } parent
-                ? System.IO.Path.Join(RealDirectory(parent), System.IO.Path.GetFileName(path))
-                : path;
-        });
+    private string? RealDirectory(string directory) => _realDirectories.GetOrAdd(directory, RealPath.Resolve);
 }

@@ -25,6 +25,7 @@ internal static class Git
         };
         try
         {
+            start.FileName = ProgramPath.Find(start.FileName);
             var git = Process.Start(start)!;
             git.BeginErrorReadLine();
             return git;

@@ -35,7 +35,8 @@ internal sealed class LoadBenchmark(string tool, TextWriter output)
             folder
         );
         var workspace = await RunAsync(ChildProcess.ThisProgram, ["open-workspace", solution.SolutionFile], 1, folder);
-        var cache = new Dictionary<string, string?> { ["SPOF_CACHE"] = Path.Join(folder, ".cache") };
+        var cacheFolder = Directory.CreateTempSubdirectory("spof-cache-");
+        var cache = new Dictionary<string, string?> { ["SPOF_CACHE"] = cacheFolder.FullName };
         string[] scanning = [tool, "scan", folder, "--nologo", "--fail-on", "none"];
         var scan = await RunAsync("dotnet", [.. scanning, "--no-cache"], repetitions, folder);
 
@@ -46,6 +47,7 @@ internal sealed class LoadBenchmark(string tool, TextWriter output)
         var exact = await RunAsync("dotnet", [.. scanning, "--exact"], 1, folder);
         await RunAsync("dotnet", scanning, 1, folder, cache);
         var again = await RunAsync("dotnet", scanning, repetitions, folder, cache);
+        cacheFolder.Delete(recursive: true);
         Add("dotnet build --no-incremental", build, build);
         Add("MSBuildWorkspace, all compilations", workspace, build);
         Add("spof scan", scan, build);

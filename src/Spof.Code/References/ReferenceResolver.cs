@@ -242,7 +242,10 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             {
                 if (ProjectAssets.Read(path, project.Framework, folders) is { } assets)
                 {
-                    return assets.Packages;
+                    // The file can name a package folder inside the repository, where a link can lead anywhere.
+                    return assets
+                        .Packages.Where(p => !p.Value.Assemblies.Append(p.Value.Folder).OfType<string>().Any(root.IsEscapedBy))
+                        .ToDictionary(StringComparer.OrdinalIgnoreCase);
                 }
             }
             catch (Exception e) when (e is JsonException or IOException or UnauthorizedAccessException or InvalidDataException)

@@ -44,10 +44,7 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
     {
         if (!root.Contains(path))
         {
-            return new ReadConfig(
-                null,
-                new Gap(root.At(path), "The file is a link to a path outside the scanned root; not followed.")
-            );
+            return new ReadConfig(null, root.CreateLinkGap(path));
         }
 
         try

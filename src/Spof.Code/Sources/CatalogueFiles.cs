@@ -63,8 +63,5 @@ internal sealed class CatalogueFiles(ScanRoot root, Func<string, bool> isExclude
     private CatalogueFile Read(string path) =>
         isExcluded(path) ? new CatalogueFile(path, null, [])
         : root.Contains(path) ? CatalogueFile.Read(path, root)
-        : CatalogueFile.Unread(
-            path,
-            new Gap(root.At(path), "The file is a link to a path outside the scanned root; not followed.")
-        );
+        : CatalogueFile.Unread(path, root.CreateLinkGap(path));
 }

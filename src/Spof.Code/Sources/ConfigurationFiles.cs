@@ -33,7 +33,7 @@ internal static class ConfigurationFiles
         var files = new List<ConfigurationFile>();
         var texts = ImmutableArray.CreateBuilder<(string, SourceText)>();
         var gaps = ImmutableArray.CreateBuilder<Gap>();
-        foreach (var path in Candidates(directory, added).Where(p => !isExcluded(p)).Order(StringComparer.Ordinal))
+        foreach (var path in Candidates(root, directory, added).Where(p => !isExcluded(p)).Order(StringComparer.Ordinal))
         {
             var isOwn = Path.GetDirectoryName(path) == directory;
             var known = isOwn ? EnvironmentOf(Path.GetFileNameWithoutExtension(path), assemblyName) : null;
@@ -44,7 +44,7 @@ internal static class ConfigurationFiles
 
             if (!root.Contains(path))
             {
-                gaps.Add(new Gap(root.At(path), "The file is a link to a path outside the scanned root; not followed."));
+                gaps.Add(root.CreateLinkGap(path));
                 continue;
             }
 
@@ -91,7 +91,7 @@ internal static class ConfigurationFiles
         );
     }
 
-    private static IEnumerable<string> Candidates(string directory, AddedConfiguration added)
+    private static IEnumerable<string> Candidates(ScanRoot root, string directory, AddedConfiguration added)
     {
         var own = Directory.EnumerateFiles(directory, "*.json");
         return !added.HasFolders
@@ -99,7 +99,7 @@ internal static class ConfigurationFiles
             : own.Concat(
                 Directory
                     .EnumerateDirectories(directory)
-                    .Where(d => Path.GetFileName(d) is not ("bin" or "obj" or "node_modules"))
+                    .Where(d => Path.GetFileName(d) is not ("bin" or "obj" or "node_modules") && root.Contains(d))
                     .SelectMany(d => Directory.EnumerateFiles(d, "*.json"))
             );
     }

@@ -64,7 +64,7 @@ internal sealed class RazorFiles(ScanRoot root, ProjectFile project, CSharpParse
     {
         if (!root.Contains(path))
         {
-            gaps.Add(new Gap(root.At(path), "The file is a link to a path outside the scanned root; not followed."));
+            gaps.Add(root.CreateLinkGap(path));
             return null;
         }
 

@@ -116,11 +116,7 @@ internal sealed class SourceSet(ScanRoot root)
     {
         if (!root.Contains(path))
         {
-            return new ParsedSource(
-                null,
-                false,
-                new Gap(root.At(path), "The file is a link to a path outside the scanned root; not followed.")
-            );
+            return new ParsedSource(null, false, root.CreateLinkGap(path));
         }
 
         try

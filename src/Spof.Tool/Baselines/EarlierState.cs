@@ -19,7 +19,7 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
         try
         {
             var text = File.Exists(path)
-                ? File.ReadAllBytes(path)
+                ? File.ReadAllBytes(NamedPath.Check(path))
                 : throw new UserError($"'{path}' does not exist. Run 'spof baseline create' to create a baseline.");
             return BaselineJson.Read(text) ?? Baseline.FromAssessment(SpofJson.Read(new MemoryStream(text)));
         }

@@ -27,7 +27,7 @@ internal static class AdviseCommand
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var list = parsed.GetValue(prices) is { } file
-                ? PriceFile.Read(file, await File.ReadAllTextAsync(file, cancellationToken))
+                ? PriceFile.Read(file, await File.ReadAllTextAsync(NamedPath.Check(file), cancellationToken))
                 : PriceList.Default;
             var assessment = await source.LoadRunningAsync(parsed, stderr, cancellationToken);
             var json = new AdviceJson(list.Unit);

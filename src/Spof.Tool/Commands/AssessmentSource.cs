@@ -39,7 +39,7 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
     {
         try
         {
-            using var stream = File.OpenRead(path);
+            using var stream = File.OpenRead(NamedPath.Check(path));
             return SpofJson.Read(stream);
         }
         catch (JsonException problem)

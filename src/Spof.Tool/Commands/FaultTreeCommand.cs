@@ -84,7 +84,7 @@ internal static class FaultTreeCommand
         {
             foreach (var file in files)
             {
-                streams.Add(File.OpenRead(file));
+                streams.Add(File.OpenRead(NamedPath.Check(file)));
             }
 
             return FaultTree.Compile(OpenPsaReader.Read(streams), top);

@@ -58,7 +58,7 @@ internal static class FragmentCommand
                 OutputFile.Write(
                     file == OutputTarget.Stdout
                         ? throw new UserError("A fragment is binary and cannot go to stdout. Give a file name.")
-                        : file,
+                        : NamedPath.Check(file, request.Root),
                     stream => FragmentFile.Write(stream, [fragment])
                 );
                 if (options.Output.IsJson(parsed))

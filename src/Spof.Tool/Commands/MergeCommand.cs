@@ -175,7 +175,10 @@ internal static class MergeCommand
     /// <summary>Its places go into the result by the name of the file alone, which is the same on every machine.</summary>
     private static OrganizationSettings ReadSettings(string? named) =>
         File.Exists(named ?? UsualSettings)
-            ? OrganizationReader.Read(Path.GetFileName(named ?? UsualSettings), File.ReadAllText(named ?? UsualSettings))
+            ? OrganizationReader.Read(
+                Path.GetFileName(named ?? UsualSettings),
+                File.ReadAllText(NamedPath.Check(named ?? UsualSettings))
+            )
         : named is null ? OrganizationSettings.Default
         : throw new UserError($"--org: '{named}' does not exist.");
 }

@@ -36,12 +36,23 @@ internal sealed class OutputOptions
                 "When to write a pull request comment: changed, worse, always. Otherwise the comment is empty. Default: changed.",
         }.AcceptOnlyFromAmong("changed", "worse", "always");
 
-    /// <inheritdoc cref="OutputTarget.ParseAll"/>
-    public IReadOnlyList<OutputTarget> Targets(ParseResult parsed) =>
-        OutputTarget.ParseAll(
+    /// <summary>Returns where each output goes.</summary>
+    /// <param name="parsed">The command line.</param>
+    /// <param name="root">The scanned root; null for none.</param>
+    /// <exception cref="UserError">An output is invalid, or a link leads it out of its repository.</exception>
+    public IReadOnlyList<OutputTarget> Targets(ParseResult parsed, string? root = null)
+    {
+        var targets = OutputTarget.ParseAll(
             parsed.GetValue(_output) ?? [],
             Format.GetFormat(parsed) is { } name ? Enum.Parse<OutputFormat>(name, ignoreCase: true) : null
         );
+        foreach (var target in targets.Where(t => t.Path is not (OutputTarget.Stdout or OutputTarget.Stderr)))
+        {
+            NamedPath.Check(target.Path, root);
+        }
+
+        return targets;
+    }
 
     public Screen ScreenOf(ParseResult parsed, OutputTarget target, TextWriter stdout, TextWriter stderr) =>
         target.Path switch

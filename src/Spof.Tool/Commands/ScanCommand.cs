@@ -56,7 +56,8 @@ internal static class ScanCommand
             async (parsed, cancellationToken) =>
             {
                 var watch = Stopwatch.StartNew();
-                var targets = outputs.Targets(parsed);
+                var place = options.Place(parsed);
+                var targets = outputs.Targets(parsed, place.Root);
                 var detail = options.Detail(parsed);
                 var isSilent = options.IsSilent(parsed);
                 var kept = KeptBefore();
@@ -138,7 +139,7 @@ internal static class ScanCommand
                 // Only where nothing but the screen is written, and where no input lies outside of the root.
                 KeptScreen? KeptBefore() =>
                     !parsed.GetValue(options.NoCache)
-                    && CacheLocation.Folder() is { } folder
+                    && CacheLocation.Folder(place.Root) is { } folder
                     && detail != TextDetail.Diagnostic
                     && targets.All(t => t.Path is OutputTarget.Stdout or OutputTarget.Stderr && t.Format != OutputFormat.Opsa)
                     && !parsed.GetValue(options.Exact)
@@ -149,7 +150,7 @@ internal static class ScanCommand
                     && !baselines.IsNamed(parsed)
                         ? new KeptScreen(
                             folder,
-                            options.Place(parsed),
+                            place,
                             [
                                 .. parsed.Tokens.Select(t => t.Value),
                                 $"{options.Today(parsed):O}",

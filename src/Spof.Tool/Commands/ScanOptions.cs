@@ -341,7 +341,7 @@ internal sealed class ScanOptions
             IsExact = parsed.GetValue(Exact),
             Restores = parsed.GetValue(Restore),
             SkipsEntries = parsed.GetValue(NoRoutes),
-            CacheFolder = parsed.GetValue(NoCache) ? null : CacheLocation.Folder(),
+            CacheFolder = parsed.GetValue(NoCache) ? null : CacheLocation.Folder(root),
             BinaryLog = parsed.GetValue(BinaryLog) is { } log && copy is null ? ExistingFile(log, BinaryLog.Name) : null,
         };
 
@@ -386,6 +386,7 @@ internal sealed class ScanOptions
             throw new UserError($"The root '{root}' does not contain '{path}'.");
         }
 
+        NamedPath.Check(path, root);
         return (folder, isFile ? full : null, root);
     }
 
@@ -405,7 +406,7 @@ internal sealed class ScanOptions
             : throw new UserError($"{option.Name}: '{path}' is not in the scanned folder.");
 
     private static string ExistingFile(string path, string option) =>
-        File.Exists(path) ? System.IO.Path.GetFullPath(path) : throw new UserError($"{option}: '{path}' does not exist.");
+        File.Exists(path) ? NamedPath.Check(path) : throw new UserError($"{option}: '{path}' does not exist.");
 
     /// <summary>The day of the scan: as asked for, else that of a reproducible build, else today.</summary>
     public DateOnly Today(ParseResult parsed)

@@ -92,15 +92,14 @@ internal static class WatchCommand
     private static FileSystemWatcher Watch(string root, Action saved)
     {
         var watcher = new FileSystemWatcher(root) { IncludeSubdirectories = true };
-        var cache = CacheLocation.Folder();
+
         void OnChange(object sender, FileSystemEventArgs change)
         {
             var isOfTools =
                 Path.GetRelativePath(root, change.FullPath)
                     .Split(Path.DirectorySeparatorChar)
                     .Any(name => name is "bin" or "obj" || ToolFolders.IsOne(name))
-                || Path.GetExtension(change.FullPath) is ".log" or ".txt"
-                || (cache is not null && ScanRoot.IsBelow(cache, change.FullPath));
+                || Path.GetExtension(change.FullPath) is ".log" or ".txt";
             if (!isOfTools)
             {
                 saved();

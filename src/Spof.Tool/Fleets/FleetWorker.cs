@@ -227,6 +227,7 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
 
         try
         {
+            start.FileName = ProgramPath.Find(start.FileName);
             return Process.Start(start)!;
         }
         catch (Win32Exception problem)

@@ -71,7 +71,7 @@ internal static class FragmentSet
     {
         try
         {
-            using var stream = Files.RegularFile.OpenRead(path);
+            using var stream = Files.RegularFile.OpenRead(NamedPath.Check(path));
             return FragmentFile.Read(stream);
         }
         catch (Exception problem) when (problem is InvalidDataException or IOException or UnauthorizedAccessException)

@@ -24,7 +24,9 @@ internal static class RepositoryList
     /// <exception cref="UserError">The file does not exist, or names none.</exception>
     public static List<ListedRepository> Read(string path)
     {
-        var lines = File.Exists(path) ? File.ReadAllLines(path) : throw new UserError($"--repos: '{path}' does not exist.");
+        var lines = File.Exists(path)
+            ? File.ReadAllLines(NamedPath.Check(path))
+            : throw new UserError($"--repos: '{path}' does not exist.");
         var (all, names) = (new List<ListedRepository>(), new HashSet<string>(StringComparer.OrdinalIgnoreCase));
         foreach (var (number, line) in lines.Index().Where(l => l.Item.Trim() is not ("" or ['#', ..])))
         {

@@ -33,7 +33,8 @@ internal sealed class WorkFolder(string path)
     /// <exception cref="UserError">The list is not what <see cref="WriteNames"/> wrote.</exception>
     public string[]? Names() =>
         !File.Exists(NamesFile) ? null
-        : File.ReadAllLines(NamesFile) is var names && Array.TrueForAll(names, FragmentHead.IsRepositoryName) ? names
+        : File.ReadAllLines(NamedPath.Check(NamesFile)) is var names && Array.TrueForAll(names, FragmentHead.IsRepositoryName)
+            ? names
         : throw new UserError($"'{NamesFile}' is corrupt. Run 'spof fleet scan' to recreate it.");
 
     /// <summary>Every worker writes the same.</summary>
@@ -66,7 +67,7 @@ internal sealed class WorkFolder(string path)
     /// <summary>Before a new scan: if that never ends, a merge must not take the old answer for it.</summary>
     public void Clear(string name)
     {
-        if (Directory.Exists(Path.Join(path, name)))
+        if (Directory.Exists(NamedPath.Check(Path.Join(path, name))))
         {
             Array.ForEach(
                 [StatusFile(name), FragmentOf(name), .. Directory.GetFiles(Path.Join(path, name), "*" + OutputFile.Unfinished)],

@@ -166,7 +166,7 @@ internal sealed class Draft : IDisposable
                 return null;
             }
 
-            var waiting = OutputFile.UnfinishedBeside(Path.GetFullPath(place));
+            var waiting = OutputFile.UnfinishedBeside(NamedPath.Check(place));
             var file = new FileStream(waiting, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Delete, WrittenAtOnce);
             Waiting = waiting;
 

@@ -1,3 +1,5 @@
+using Spof.Files;
+
 namespace Spof.Tool.Output;
 
 /// <summary>
@@ -13,11 +15,11 @@ internal static class OutputFile
     public static string UnfinishedBeside(string path) => $"{path}.{Guid.NewGuid():N}{Unfinished}";
 
     /// <exception cref="IOException">The path cannot be written.</exception>
+    /// <exception cref="UserError">A link leads the path out of its repository.</exception>
     public static void Write(string path, Action<Stream> write)
     {
-        path = Path.GetFullPath(path);
-        var link = new FileInfo(path);
-        var target = link.LinkTarget is null ? path : link.ResolveLinkTarget(returnFinalTarget: true)!.FullName;
+        path = NamedPath.Check(path);
+        var target = RealPath.Resolve(path) ?? throw new IOException($"The links in '{path}' cannot be resolved.");
         if (OpenDirectly(path) is { } direct)
         {
             using (direct)

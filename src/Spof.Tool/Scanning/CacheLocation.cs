@@ -1,3 +1,5 @@
+using Spof.Files;
+
 namespace Spof.Tool.Scanning;
 
 /// <summary>Where results are kept between scans: in the user's own cache, never in the scanned tree.</summary>
@@ -6,8 +8,20 @@ internal static class CacheLocation
     /// <summary>Names the folder; the word "off" turns the cache off.</summary>
     public const string Variable = "SPOF_CACHE";
 
-    /// <returns>Null when there is to be no cache.</returns>
-    public static string? Folder()
+    /// <summary>Returns the full path of the cache for a scan.</summary>
+    /// <param name="root">The scanned root.</param>
+    /// <returns>Null if the cache is off, or if it is inside the root, where a pull request could supply its entries.</returns>
+    public static string? Folder(string root)
+    {
+        if (FindFolder() is not { } folder || ScanRoot.IsBelow(root, folder) || RealPath.Resolve(folder) is not { } real)
+        {
+            return null;
+        }
+
+        return ScanRoot.IsBelow(RealPath.Resolve(root) ?? root, real) ? null : folder;
+    }
+
+    private static string? FindFolder()
     {
         if (Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } named)
         {

@@ -60,7 +60,9 @@ internal sealed record ScanRequest
 
     /// <summary>The text of a scanned file; null for one that is not there.</summary>
     public string? ReadFile(string relativePath) =>
-        Path.GetFullPath(Path.Combine(Folder, relativePath)) is var path && ScanRoot.IsBelow(Root, path) && File.Exists(path)
+        Path.GetFullPath(Path.Combine(Folder, relativePath)) is var path
+        && new ScanRoot(Root, Folder).Contains(path)
+        && File.Exists(path)
             ? File.ReadAllText(path)
             : null;
 }

@@ -59,7 +59,7 @@ internal static class SettingsFile
     {
         if (ScanRoot.IsBelow(root, file))
         {
-            if (!new ScanRoot(root).Contains(file))
+            if (new ScanRoot(root).IsEscapedBy(file))
             {
                 throw new UserError(
                     $"'{file}' is a symbolic link to a file outside '{root}'. Move the file into the repository, or use --config."
@@ -67,6 +67,10 @@ internal static class SettingsFile
             }
 
             RegularFile.Require(file);
+        }
+        else
+        {
+            NamedPath.Check(file);
         }
 
         return File.ReadAllText(file);

@@ -1,0 +1,92 @@
+namespace Spof.Files;
+
+/// <summary>
+/// Resolves symbolic links one path segment at a time, as the operating system does. <see cref="FileSystemInfo.ResolveLinkTarget"/> is
+/// not a substitute: it removes <c>..</c> from the text of a target, even after a segment that is another link.
+/// </summary>
+internal static class RealPath
+{
+    /// <summary>More links than any supported system follows for one path.</summary>
+    private const int MaxLinks = 64;
+
+    private static readonly char[] Separators = [Path.DirectorySeparatorChar, Path.AltDirectorySeparatorChar];
+
+    /// <summary>Returns the full path, without links, that the system opens for a path. The file does not have to exist.</summary>
+    /// <returns>The path itself for a cycle of links, which cannot be opened. Null if the target cannot be determined.</returns>
+    public static string? Resolve(string path)
+    {
+        var full = Path.GetFullPath(path);
+        var top = Path.GetPathRoot(full)!;
+        return Resolve(top, full[top.Length..]);
+    }
+
+    /// <inheritdoc cref="Resolve(string)"/>
+    /// <param name="folder">A full path without links.</param>
+    /// <param name="relative">A path relative to that folder.</param>
+    public static string? Resolve(string folder, string relative)
+    {
+        var pending = new Stack<string>();
+        Push(pending, relative);
+        var (current, links) = (folder, 0);
+        while (pending.TryPop(out var name))
+        {
+            if (name == "..")
+            {
+                current = Path.GetDirectoryName(current) ?? current;
+            }
+            else if (!TryReadLink(Path.Join(current, name), out var target))
+            {
+                return null;
+            }
+            else if (target is null)
+            {
+                current = Path.Join(current, name);
+            }
+            else if (++links > MaxLinks)
+            {
+                return Path.Join(folder, relative);
+            }
+            else
+            {
+                // Windows does remove ".." from the text of a target.
+                target = OperatingSystem.IsWindows() ? Path.GetFullPath(target, current) : target;
+                var top = Path.GetPathRoot(target) ?? "";
+                current = top.Length > 0 ? top : current;
+                Push(pending, target[top.Length..]);
+            }
+        }
+
+        return current;
+    }
+
+    private static void Push(Stack<string> pending, string relative)
+    {
+        var names = relative.Split(Separators, StringSplitOptions.RemoveEmptyEntries);
+        foreach (var name in Enumerable.Reverse(names).Where(name => name != "."))
+        {
+            pending.Push(name);
+        }
+    }
+
+    /// <summary>Reads the target of a link, or null for any other path. Returns false if the runtime cannot read it exactly.</summary>
+    private static bool TryReadLink(string path, out string? target)
+    {
+        target = null;
+        try
+        {
+            // Attributes throws for a path that cannot be examined. LinkTarget would report that it is not a link.
+            var entry = new FileInfo(path);
+            target = entry.Attributes.HasFlag(FileAttributes.ReparsePoint) ? entry.LinkTarget : null;
+            return target?.Contains('\uFFFD', StringComparison.Ordinal) != true;
+        }
+        catch (UnauthorizedAccessException)
+        {
+            // The system cannot pass through this path either.
+            return true;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+}
