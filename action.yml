@@ -5,7 +5,7 @@ inputs:
   path: { description: "The folder, solution or project to scan.", default: "." }
   config: { description: "The configuration file. Default: spof.yml.", default: "" }
   fail-on: { description: "The lowest severity that fails the job: error, warning, note or none. Default: the setting in spof.yml.", default: "" }
-  baseline: { description: "A baseline file or a Git ref. 'auto' uses the base of a pull request, or else the setting in spof.yml. 'none' uses no baseline.", default: auto }
+  baseline: { description: "A baseline file, or a Git ref such as git:main. 'auto' uses the base of a pull request, or else the setting in spof.yml. 'none' uses no baseline.", default: auto }
   output-directory: { description: "The folder for the reports.", default: "${{ runner.temp }}/spof" }
   artifact-name: { description: "The name of the artifact with the reports. Leave it empty to skip the upload.", default: spof-report }
   upload-sarif: { description: "Whether to upload the findings to code scanning.", default: "true" }

@@ -46,6 +46,20 @@ internal static class Git
         return git.ExitCode == 0 ? answer : null;
     }
 
+    /// <summary>True if the name is a ref of the repository, or a full commit ID, which a shallow clone may not have.</summary>
+    public static bool IsCommitName(string root, string name)
+    {
+        try
+        {
+            return (name.Length is 40 or 64 && name.All(char.IsAsciiHexDigit))
+                || Ask(root, "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{commit}") is not null;
+        }
+        catch (UserError)
+        {
+            return false;
+        }
+    }
+
     /// <summary>The commit that is checked out in the root of a work tree; null for any other folder, and without git.</summary>
     public static string? CommitOf(string root)
     {

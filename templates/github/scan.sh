@@ -9,12 +9,14 @@ base=$BASELINE
 if [ "$base" = auto ]; then
   base=${BASE_SHA:-}
   # A pull request run checks out the merge commit. Its first parent can be newer than the base in the event.
-  if [ -n "$base" ] && [[ ${GITHUB_REF:-} == refs/pull/*/merge ]] && [ "$(git rev-parse HEAD)" = "${GITHUB_SHA:-}" ]; then
+  if [ -n "$base" ] && [[ ${GITHUB_REF:-} == refs/pull/*/merge ]] && [ "$(git rev-parse --verify HEAD)" = "${GITHUB_SHA:-}" ]; then
     base=$(git cat-file -p HEAD | awk '$1 == "parent" && !found++ { print $2 }')
   fi
   if [ -n "$base" ] && ! git cat-file -e "$base^{commit}" 2>/dev/null; then
     git fetch --quiet --no-tags --depth=1 origin "$base" || true
   fi
+  # With this prefix, a file in the pull request cannot take the place of the commit.
+  base=${base:+git:$base}
 fi
 case $base in
   '') ;;

@@ -10,7 +10,7 @@ spof:
   script:
     - dotnet tool restore
     - >-
-      dotnet spof scan "$SCANNED" ${CI_MERGE_REQUEST_DIFF_BASE_SHA:+"--baseline=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"}
+      dotnet spof scan "$SCANNED" ${CI_MERGE_REQUEST_DIFF_BASE_SHA:+"--baseline=git:${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"}
       -o gitlab=spof-report/code-quality.json -o junit=spof-report/junit.xml -o spof-report/spof.html
   artifacts:
     when: always

@@ -51,6 +51,6 @@ internal static class Programs
         await GitAsync(folder, "init", "--quiet", "--initial-branch=main");
         await GitAsync(folder, "add", "--all");
         await GitAsync(folder, "commit", "--quiet", "--allow-empty", "--message=change");
-        return await GitAsync(folder, "rev-parse", "HEAD");
+        return await GitAsync(folder, "rev-parse", "--verify", "HEAD");
     }
 }

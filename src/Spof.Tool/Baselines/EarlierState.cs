@@ -13,6 +13,9 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
     /// <summary>Where <c>spof baseline create</c> writes, from the scanned folder.</summary>
     public const string UsualFile = ".spof/baseline.json";
 
+    /// <summary>Marks a name as a Git ref, whatever files exist.</summary>
+    public const string RefPrefix = "git:";
+
     /// <exception cref="UserError">It is not there, or neither a baseline nor a result.</exception>
     public static Baseline FromFile(string path)
     {
@@ -29,14 +32,34 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
         }
     }
 
-    public async Task<Baseline> FromFileOrCommitAsync(string name) =>
-        File.Exists(name) || name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
-            ? FromFile(name)
-            : await FromCommitAsync(name, fromMergeBase: false);
+    /// <summary>Reads a baseline or result file, or scans a commit.</summary>
+    /// <param name="name">A path or a Git ref. With <see cref="RefPrefix"/>, it is always a ref.</param>
+    /// <exception cref="UserError">The name is both a file and a ref, or cannot be read as either.</exception>
+    public async Task<Baseline> FromFileOrCommitAsync(string name)
+    {
+        var isFile =
+            !name.StartsWith(RefPrefix, StringComparison.Ordinal)
+            && (File.Exists(name) || name.EndsWith(".json", StringComparison.OrdinalIgnoreCase));
+        if (!isFile)
+        {
+            return await FromCommitAsync(name, fromMergeBase: false);
+        }
+
+        // A pull request can add a file that has the name of its base.
+        if (File.Exists(name) && Git.IsCommitName(root, name))
+        {
+            throw new UserError(
+                $"'{name}' is both a file and a Git ref. Write {RefPrefix}{name} for the commit, or ./{name} for the file."
+            );
+        }
+
+        return FromFile(name);
+    }
 
     /// <inheritdoc cref="GitCopy.Create"/>
     public async Task<Baseline> FromCommitAsync(string reference, bool fromMergeBase)
     {
+        reference = reference.StartsWith(RefPrefix, StringComparison.Ordinal) ? reference[RefPrefix.Length..] : reference;
         using var copy = GitCopy.Create(root, reference, fromMergeBase, cancellationToken);
         try
         {

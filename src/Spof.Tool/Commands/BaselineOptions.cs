@@ -10,7 +10,8 @@ internal sealed class BaselineOptions(ScanOptions scan)
     private readonly Option<string?> _baseline = new("--baseline")
     {
         HelpName = "file|ref",
-        Description = "Fail only on findings that are new or worse than in this baseline, result or commit.",
+        Description =
+            "Fail only on findings that are new or worse than in this baseline, result or commit. git:REF is always a commit.",
     };
     private readonly Option<bool> _newOnly = new("--new-only")
     {

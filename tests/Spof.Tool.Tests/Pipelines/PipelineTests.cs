@@ -16,6 +16,11 @@ public sealed class PipelineTests : IAsyncLifetime
         _shop.Write("deploy/app.yaml", Shop.WithWeb(2));
         _base = await Programs.CommitAsync(_shop.Folder);
         _shop.Write("deploy/app.yaml", Shop.Manifest);
+
+        // The pull request also adds its own result under each name of its base. No pipeline may take that for the baseline.
+        await _shop.ScanAsync([
+            .. new[] { _base, "git:" + _base, "HEAD" }.SelectMany(name => new[] { "-o", "json=" + _shop.Path(name) }),
+        ]);
         await Programs.CommitAsync(_shop.Folder);
 
         // The tests of the package install the tool; here the SDK hands on to the one that is built.
@@ -88,7 +93,7 @@ public sealed class PipelineTests : IAsyncLifetime
     public async Task The_action_fetches_the_base_of_a_shallow_clone_and_tells_what_is_new()
     {
         await Programs.GitAsync(_runner.Root, "clone", "--quiet", "--depth=1", "file://" + _shop.Folder, "clone");
-        var head = await Programs.GitAsync(_shop.Folder, "rev-parse", "HEAD");
+        var head = await Programs.GitAsync(_shop.Folder, "rev-parse", "--verify", "HEAD");
 
         var (code, log, error) = await StepAsync(
             "scan.sh",
@@ -218,7 +223,7 @@ public sealed class PipelineTests : IAsyncLifetime
     {
         var hooks = Read(".pre-commit-hooks.yaml").Items.Select(hook => hook["entry"]!.Text!).ToArray();
         Assert.Equal((0, "", ""), await BashAsync(hooks[0], null));
-        await Programs.GitAsync(_shop.Folder, "reset", "--soft", _base);
+        await Programs.GitAsync(_shop.Folder, "reset", "--soft", _base, "--");
         Assert.Equal(1, (await BashAsync(hooks[1], null)).Code);
     }
 }
