@@ -34,28 +34,10 @@ internal static class CacheEntry
     /// <summary>Writes the file whole: another scan sees the old one or the new one.</summary>
     public static void Write(string path, string key, ReadOnlySpan<byte> content)
     {
-        var partial = $"{path}.{Guid.NewGuid():N}";
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = Owner;
-        }
-
-        try
-        {
-            using (var file = new FileStream(partial, options))
-            {
-                file.Write(Checksum(key, content));
-                file.Write(content);
-            }
-
-            File.Move(partial, path, overwrite: true);
-        }
-        catch
-        {
-            File.Delete(partial);
-            throw;
-        }
+        using var file = new PendingFile(path, Owner);
+        file.Stream.Write(Checksum(key, content));
+        file.Stream.Write(content);
+        file.Commit();
     }
 
     private static byte[] Checksum(string key, ReadOnlySpan<byte> content)

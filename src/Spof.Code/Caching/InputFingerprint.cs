@@ -204,7 +204,7 @@ internal static class InputFingerprint
         foreach (
             var entry in folder
                 .EnumerateFileSystemInfos()
-                .Where(e => e.FullName.Length > 0)
+                .Where(e => e.FullName.Length > 0 && e.Name != RepositoryLock.FileName)
                 .OrderBy(e => e.Name, StringComparer.Ordinal)
         )
         {

@@ -19,6 +19,7 @@ internal static class BaselineCommand
         created.AddTo(create);
         create.SetAnswer(created.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
+            using var held = await RepositoryFile.LockAsync(created.Scan.Place(parsed).Root, stderr, cancellationToken);
             var request = created.Request(parsed);
             var baseline = Baseline.FromAssessment(await created.LoadAsync(parsed, stderr, cancellationToken));
             Write(request.BaselineFile, baseline);
@@ -42,6 +43,7 @@ internal static class BaselineCommand
         pruned.AddTo(prune);
         prune.SetAnswer(pruned.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
+            using var held = await RepositoryFile.LockAsync(pruned.Scan.Place(parsed).Root, stderr, cancellationToken);
             var file = pruned.Request(parsed).BaselineFile;
             var baseline = EarlierState.FromFile(file);
             var changes = Comparison.Compare(await pruned.LoadWholeAsync(parsed, stderr, cancellationToken), baseline).Changes!;

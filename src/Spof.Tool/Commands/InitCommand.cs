@@ -28,6 +28,7 @@ internal static class InitCommand
         options.AddTo(command);
         command.SetAnswer(options.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
+            using var held = await RepositoryFile.LockAsync(options.Place(parsed).Root, stderr, cancellationToken);
             var request = options.Request(parsed);
             var settings = SettingsFile.Locate(parsed.GetValue(options.Config), request.Folder, request.Root)
                 ?? Path.Join(request.Folder, "spof.yml");

@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using System.Text.Json.Nodes;
 using Spof.Analysis;
 using Spof.Analysis.Acceptances;
+using Spof.Files;
 using Spof.Tool.Output;
 using Spof.Tool.Risks;
 using Spof.Tool.Scanning;
@@ -63,6 +64,9 @@ internal static class RiskCommand
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
+            using var held = parsed.GetValue(dryRun)
+                ? null
+                : await RepositoryFile.LockAsync(source.Scan.Place(parsed).Root, stderr, cancellationToken);
             var (request, isInline, scope) = (
                 source.Request(parsed),
                 parsed.GetValue(where) == "inline",
@@ -196,6 +200,7 @@ internal static class RiskCommand
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
+            using var held = await RepositoryFile.LockAsync(source.Scan.Place(parsed).Root, stderr, cancellationToken);
             var request = source.Request(parsed);
             var day = LastDay(parsed.GetValue(until)!, request);
             var found = FindingSearch.Find(
@@ -240,6 +245,7 @@ internal static class RiskCommand
         source.AddTo(command);
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
+            using var held = await RepositoryFile.LockAsync(source.Scan.Place(parsed).Root, stderr, cancellationToken);
             var request = source.Request(parsed);
             Remark[] stale =
             [
@@ -339,18 +345,24 @@ internal static class RiskCommand
     )
     {
         var (existed, before, isKept) = (File.Exists(file), RepositoryFile.Read(root, file), false);
-        RepositoryFile.Write(root, file, change(before));
-        try
+        var changed = change(before);
+        using var undo = new ExitCleanup(Undo);
+        RepositoryFile.Write(root, file, changed);
+        isKept = await works() ? true : throw new UserError($"Nothing was written. {otherwise}");
+
+        // A file that an editor has saved in the meantime stays as it is.
+        void Undo()
         {
-            isKept = await works() ? true : throw new UserError($"Nothing was written. {otherwise}");
-        }
-        finally
-        {
-            if (!isKept && existed)
+            if (isKept || RepositoryFile.Read(root, file) != changed)
+            {
+                return;
+            }
+
+            if (existed)
             {
                 RepositoryFile.Write(root, file, before);
             }
-            else if (!isKept)
+            else
             {
                 File.Delete(file);
             }

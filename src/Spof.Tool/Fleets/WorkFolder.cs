@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Spof.Files;
 using Spof.Model.Json;
 using Spof.Tool.Output;
 
@@ -70,7 +71,7 @@ internal sealed class WorkFolder(string path)
         if (Directory.Exists(NamedPath.Check(Path.Join(path, name))))
         {
             Array.ForEach(
-                [StatusFile(name), FragmentOf(name), .. Directory.GetFiles(Path.Join(path, name), "*" + OutputFile.Unfinished)],
+                [StatusFile(name), FragmentOf(name), .. Directory.GetFiles(Path.Join(path, name), "*" + PendingFile.Extension)],
                 File.Delete
             );
         }

@@ -1,4 +1,5 @@
 using System.Text;
+using Spof.Files;
 
 namespace Spof.Tool.Output;
 
@@ -17,9 +18,9 @@ internal sealed class Draft : IDisposable
     private readonly Stream _content;
 
     /// <summary>The file beside its place that holds it; null for any other.</summary>
-    private readonly string? _waiting;
+    private readonly PendingFile? _waiting;
 
-    private Draft(Stream content, string? waiting) => (_content, _waiting) = (content, waiting);
+    private Draft(Stream content, PendingFile? waiting) => (_content, _waiting) = (content, waiting);
 
     /// <param name="write">Writes it.</param>
     /// <param name="place">The file that it is to become; null where it goes elsewhere.</param>
@@ -47,8 +48,7 @@ internal sealed class Draft : IDisposable
             return;
         }
 
-        _content.Dispose();
-        File.Move(_waiting, path, overwrite: true);
+        _waiting.Commit();
     }
 
     public void CopyTo(Stream stream)
@@ -70,13 +70,9 @@ internal sealed class Draft : IDisposable
 
     public void Dispose() => Remove(_content, _waiting);
 
-    private static void Remove(Stream content, string? waiting)
+    private static void Remove(Stream content, PendingFile? waiting)
     {
-        if (waiting is not null)
-        {
-            File.Delete(waiting);
-        }
-
+        waiting?.Dispose();
         content.Dispose();
     }
 
@@ -86,7 +82,7 @@ internal sealed class Draft : IDisposable
         private long _longestInMemory = longestInMemory;
         private Stream _target = new MemoryStream();
 
-        public string? Waiting { get; private set; }
+        public PendingFile? Waiting { get; private set; }
 
         public override bool CanRead => false;
 
@@ -166,19 +162,8 @@ internal sealed class Draft : IDisposable
                 return null;
             }
 
-            var waiting = OutputFile.UnfinishedBeside(NamedPath.Check(place));
-            var file = new FileStream(waiting, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.Delete, WrittenAtOnce);
-            Waiting = waiting;
-
-            // A time limit may end the process while it is written.
-            AppDomain.CurrentDomain.ProcessExit += (_, _) =>
-            {
-                if (File.Exists(waiting))
-                {
-                    File.Delete(waiting);
-                }
-            };
-            return file;
+            Waiting = new PendingFile(NamedPath.Check(place), bufferSize: WrittenAtOnce);
+            return Waiting.Stream;
         }
 
         private static FileStream Unnamed()

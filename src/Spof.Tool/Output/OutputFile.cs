@@ -8,12 +8,6 @@ namespace Spof.Tool.Output;
 /// </summary>
 internal static class OutputFile
 {
-    /// <summary>How the name of a file ends while it is written.</summary>
-    public const string Unfinished = ".partial";
-
-    /// <summary>A new name for a file until it is whole. Not by the id of the process: on a shared disk, those of two machines or containers may be the same.</summary>
-    public static string UnfinishedBeside(string path) => $"{path}.{Guid.NewGuid():N}{Unfinished}";
-
     /// <exception cref="IOException">The path cannot be written.</exception>
     /// <exception cref="UserError">A link leads the path out of its repository.</exception>
     public static void Write(string path, Action<Stream> write)
@@ -31,21 +25,10 @@ internal static class OutputFile
         }
 
         Directory.CreateDirectory(Path.GetDirectoryName(target)!);
-        var partial = UnfinishedBeside(target);
-        try
-        {
-            using (var file = File.Create(partial))
-            {
-                write(file);
-            }
-
-            File.Move(partial, target, overwrite: true);
-        }
-        catch
-        {
-            File.Delete(partial);
-            throw;
-        }
+        using var file = new PendingFile(target);
+        write(file.Stream);
+        file.Stream.Flush(flushToDisk: true);
+        file.Commit();
     }
 
     /// <summary>

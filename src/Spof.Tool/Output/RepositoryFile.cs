@@ -36,12 +36,22 @@ internal static class RepositoryFile
         }
     }
 
+    /// <summary>Replaces the file in one step and keeps its permissions. The caller holds the lock of <see cref="LockAsync"/>.</summary>
     /// <inheritdoc cref="Inside" path="/exception"/>
-    public static void Write(string root, string path, string text)
-    {
-        Directory.CreateDirectory(Path.GetDirectoryName(Inside(root, path))!);
-        File.WriteAllBytes(path, Utf8.GetBytes(text));
-    }
+    public static void Write(string root, string path, string text) =>
+        OutputFile.Write(Inside(root, path), stream => stream.Write(Utf8.GetBytes(text)));
+
+    /// <summary>
+    /// Waits until no other command changes the repository. A command takes the lock before it scans, because the scan decides which
+    /// lines it changes. Dispose the result to release the lock.
+    /// </summary>
+    /// <exception cref="IOException">The lock file cannot be created.</exception>
+    public static Task<IDisposable> LockAsync(string root, TextWriter stderr, CancellationToken cancellationToken) =>
+        RepositoryLock.AcquireAsync(
+            root,
+            () => stderr.WriteLine("spof: Waiting for another spof command that changes this repository."),
+            cancellationToken
+        );
 
     /// <summary>The path as the user would type it here.</summary>
     public static string Shown(string path) =>

@@ -76,8 +76,9 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
             return new(SetupAction.Skipped, RepositoryFile.Shown(file), "There are no errors or warnings to record.");
         }
 
-        RepositoryFile.Write(request.Root, settings, SettingsTemplate.WithBaseline(RepositoryFile.Read(request.Root, settings)));
+        // The baseline comes first, so spof.yml never names a file that could not be written.
         BaselineCommand.Write(RepositoryFile.Inside(request.Root, file), Baseline.FromAssessment(assessment));
+        RepositoryFile.Write(request.Root, settings, SettingsTemplate.WithBaseline(RepositoryFile.Read(request.Root, settings)));
         return new(
             SetupAction.Wrote,
             RepositoryFile.Shown(file),

@@ -116,6 +116,7 @@ public sealed class LinkTests : IDisposable
     [InlineData("door=../outside/below .spof=door/..", "baseline create")]
     [InlineData("door=../outside/below .spof=door/..", "risk accept web --owner a --reason b --until 30d")]
     [InlineData("door=../outside/below AGENTS.md=door/../note.txt", "init --agents")]
+    [InlineData(".spof.lock=../outside/new.txt", "baseline create")]
     [InlineData("AGENTS.md=.git/config", "init --agents")]
     [InlineData(".github=../outside", "init --ci github")]
     [InlineData("a.spof=../outside/note.txt", "fragment -o a.spof")]

@@ -1,0 +1,74 @@
+namespace Spof.Files;
+
+/// <summary>
+/// The new content of a file. It is written beside the file and replaces it in one step, so the file is never incomplete. Without
+/// <see cref="Commit"/>, the content is deleted when this is disposed or the process exits.
+/// </summary>
+internal sealed class PendingFile : IDisposable
+{
+    /// <summary>The end of the name of a file that is still being written.</summary>
+    public const string Extension = ".partial";
+
+    private readonly string _target;
+    private readonly string _path;
+    private readonly ExitCleanup _cleanup;
+
+    /// <summary>Creates the temporary file.</summary>
+    /// <param name="target">The full path of the file to create or replace. A link is replaced, not followed.</param>
+    /// <param name="mode">The Unix permissions; null for those of the existing file, or else the default.</param>
+    /// <param name="bufferSize">The size of the write buffer, in bytes.</param>
+    /// <exception cref="IOException">The file cannot be created.</exception>
+    /// <exception cref="UnauthorizedAccessException">The folder is read-only.</exception>
+    public PendingFile(string target, UnixFileMode? mode = null, int bufferSize = 4096)
+    {
+        // The process ID would not be unique: two machines or containers can share a disk.
+        var path = $"{target}.{Guid.NewGuid():N}{Extension}";
+        (_target, _path) = (target, path);
+        var options = new FileStreamOptions
+        {
+            Mode = FileMode.CreateNew,
+            Access = FileAccess.ReadWrite,
+            Share = FileShare.Delete,
+            BufferSize = bufferSize,
+        };
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = mode ??= File.Exists(target) ? File.GetUnixFileMode(target) : null;
+        }
+
+        (Stream, _cleanup) = ExitCleanup.RunBeforeExit(() =>
+            (new FileStream(path, options), new ExitCleanup(() => File.Delete(path)))
+        );
+
+        // The umask can have removed permissions.
+        if (!OperatingSystem.IsWindows() && mode is { } wanted && File.GetUnixFileMode(Stream.SafeFileHandle) != wanted)
+        {
+            File.SetUnixFileMode(Stream.SafeFileHandle, wanted);
+        }
+    }
+
+    /// <summary>Receives the content. It can also be read.</summary>
+    public FileStream Stream { get; }
+
+    /// <summary>Closes the stream and replaces the file.</summary>
+    /// <exception cref="IOException">The content cannot be written; the file is unchanged.</exception>
+    public void Commit()
+    {
+        Stream.Dispose();
+        if (OperatingSystem.IsWindows() && File.Exists(_target))
+        {
+            // This keeps the access control list.
+            File.Replace(_path, _target, destinationBackupFileName: null);
+        }
+        else
+        {
+            File.Move(_path, _target, overwrite: true);
+        }
+    }
+
+    public void Dispose()
+    {
+        _cleanup.Dispose();
+        Stream.Dispose();
+    }
+}
