@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Runtime.InteropServices;
 
 namespace Spof.Files;
@@ -11,6 +12,7 @@ internal sealed class ExitCleanup : IDisposable
     /// <summary>The exit code for SIGHUP and SIGQUIT, the same as for a canceled command.</summary>
     private const int Canceled = 130;
 
+    private static readonly TimeSpan ChildExitTimeout = TimeSpan.FromSeconds(5);
     private static readonly Lock Gate = new();
     private static readonly List<ExitCleanup> Pending = [];
     private static PosixSignalRegistration[]? s_signals;
@@ -28,6 +30,14 @@ internal sealed class ExitCleanup : IDisposable
             Pending.Add(this);
         }
     }
+
+    /// <summary>Registers the end of a child process and its descendants, which must not write to a folder that is being deleted.</summary>
+    public static ExitCleanup CreateForChild(Process child) =>
+        new(() =>
+        {
+            child.Kill(entireProcessTree: true);
+            child.WaitForExit(ChildExitTimeout);
+        });
 
     /// <summary>Runs a short step that the cleanup at exit must not overlap. Once the process is exiting, the call never returns.</summary>
     public static T RunBeforeExit<T>(Func<T> step)

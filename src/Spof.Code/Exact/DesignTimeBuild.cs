@@ -44,18 +44,11 @@ internal sealed class DesignTimeBuild
         CancellationToken cancellationToken
     )
     {
-        var scratch = Directory.CreateTempSubdirectory("spof-exact-").FullName;
-        try
-        {
-            var build = new DesignTimeBuild(scratch);
-            build.WriteFiles(projects);
-            var output = await SdkProcess.RunAsync(workingFolder, build.Arguments(), cancellationToken);
-            return use(build.Result(output));
-        }
-        finally
-        {
-            Directory.Delete(scratch, recursive: true);
-        }
+        using var scratch = new ScratchFolder("spof-exact-");
+        var build = new DesignTimeBuild(scratch.Path);
+        build.WriteFiles(projects);
+        var output = await SdkProcess.RunAsync(workingFolder, build.Arguments(), cancellationToken);
+        return use(build.Result(output));
     }
 
     private void WriteFiles(IEnumerable<ProjectToEvaluate> projects)

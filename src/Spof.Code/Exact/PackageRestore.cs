@@ -31,10 +31,10 @@ internal static class PackageRestore
             return [];
         }
 
-        var scratch = Directory.CreateTempSubdirectory("spof-restore-").FullName;
+        using var scratch = new ScratchFolder("spof-restore-");
         try
         {
-            var file = Path.Join(scratch, "restore.proj");
+            var file = Path.Join(scratch.Path, "restore.proj");
             await File.WriteAllTextAsync(file, ProjectFor(projects.Select(p => p.Path)), cancellationToken);
             return Gaps(root, projects, await SdkProcess.RunAsync(root.Folder, Arguments(file), cancellationToken));
         }
@@ -44,10 +44,6 @@ internal static class PackageRestore
             [
                 new Gap(root.At(root.Folder), Option + "the .NET SDK cannot be started; nothing is restored.", GapKind.Error),
             ];
-        }
-        finally
-        {
-            Directory.Delete(scratch, recursive: true);
         }
     }
 

@@ -76,20 +76,11 @@ internal static class SdkProcess
         start.Environment["MSBUILDDISABLENODEREUSE"] = "1";
         using var process = new Process { StartInfo = start };
         process.Start();
+        using var child = ExitCleanup.CreateForChild(process);
         process.StandardInput.Close();
-        try
-        {
-            var errors = process.StandardError.ReadToEndAsync(cancellationToken);
-            var output = await process.StandardOutput.ReadToEndAsync(cancellationToken);
-            await process.WaitForExitAsync(cancellationToken);
-            return new SdkOutput(process.ExitCode, output + await errors);
-        }
-        catch (OperationCanceledException)
-        {
-            // Its folder can be removed only once nothing writes into it any more.
-            process.Kill(entireProcessTree: true);
-            await process.WaitForExitAsync(CancellationToken.None);
-            throw;
-        }
+        var errors = process.StandardError.ReadToEndAsync(cancellationToken);
+        var output = await process.StandardOutput.ReadToEndAsync(cancellationToken);
+        await process.WaitForExitAsync(cancellationToken);
+        return new SdkOutput(process.ExitCode, output + await errors);
     }
 }

@@ -15,12 +15,12 @@ internal sealed class GitCopy : IDisposable
     /// <summary>In bytes; no reader takes a larger file.</summary>
     private const int LargestIgnored = 10 * 1024 * 1024;
 
-    private readonly DirectoryInfo _temporary = Directory.CreateTempSubdirectory("spof-base-");
+    private readonly ScratchFolder _temporary = new("spof-base-");
     private readonly List<(string Path, string Target)> _links = [];
     private readonly CancellationToken _cancellationToken;
 
     private GitCopy(string root, CancellationToken cancellationToken) =>
-        (Root, _cancellationToken) = (Path.Join(_temporary.FullName, Path.GetFileName(root)), cancellationToken);
+        (Root, _cancellationToken) = (Path.Join(_temporary.Path, Path.GetFileName(root)), cancellationToken);
 
     /// <summary>It is called like the original, for systems and Compose projects take their names from folders.</summary>
     public string Root { get; }
@@ -49,7 +49,7 @@ internal sealed class GitCopy : IDisposable
         var copy = new GitCopy(root, cancellationToken);
         try
         {
-            Directory.CreateDirectory(copy.Root);
+            CreateFolder(copy.Root);
             if (commit is not null)
             {
                 copy.CopyCommit(root, commit, copy.Root);
@@ -66,7 +66,10 @@ internal sealed class GitCopy : IDisposable
         }
     }
 
-    public void Dispose() => _temporary.Delete(recursive: true);
+    public void Dispose() => _temporary.Dispose();
+
+    /// <summary>This would bring the temporary folder back if it ran after the cleanup at exit.</summary>
+    private static void CreateFolder(string path) => ExitCleanup.RunBeforeExit(() => Directory.CreateDirectory(path));
 
     /// <summary>Null where git does not have it.</summary>
     private static byte[]? ReadObject(Process git, string name)
@@ -100,7 +103,7 @@ internal sealed class GitCopy : IDisposable
             return null;
         }
 
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        CreateFolder(Path.GetDirectoryName(path)!);
         return path;
     }
 

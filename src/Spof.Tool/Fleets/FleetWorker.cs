@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
+using Spof.Files;
 using Spof.Model.Json;
 
 namespace Spof.Tool.Fleets;
@@ -115,11 +116,11 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
 
     private async Task<byte[]> ScanAsync(ListedRepository repository, TextWriter log, CancellationToken cancellationToken)
     {
-        var temporary = Directory.CreateTempSubdirectory("spof-fleet-");
+        using var temporary = new ScratchFolder("spof-fleet-");
         try
         {
             // A clone is called like the repository, for Compose projects take their names from folders.
-            var folder = repository.IsRemote ? Path.Join(temporary.FullName, "clone", repository.Name) : repository.Source;
+            var folder = repository.IsRemote ? Path.Join(temporary.Path, "clone", repository.Name) : repository.Source;
             if (repository.IsRemote)
             {
                 await RunAsync(
@@ -130,7 +131,7 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
                 );
             }
 
-            var file = Path.Join(temporary.FullName, "fragment" + FragmentFile.Extension);
+            var file = Path.Join(temporary.Path, "fragment" + FragmentFile.Extension);
             await RunAsync(
                 [
                     .. Tool,
@@ -148,34 +149,32 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
                 ],
                 "the scan did not complete",
                 log,
-                cancellationToken
+                cancellationToken,
+                temporary
             );
             return await File.ReadAllBytesAsync(file, cancellationToken);
         }
-        catch (UserError problem) when (new DriveInfo(temporary.FullName).AvailableFreeSpace < LeastSpace)
+        catch (UserError problem) when (new DriveInfo(temporary.Path).AvailableFreeSpace < LeastSpace)
         {
             // No fault of the repository: else this machine would fail each that it is given, and end well.
             throw new IOException($"the disk of '{Path.GetTempPath()}' is full", problem);
-        }
-        finally
-        {
-            // On Windows, git leaves files that may only be read.
-            foreach (var file in OperatingSystem.IsWindows() ? temporary.EnumerateFiles("*", SearchOption.AllDirectories) : [])
-            {
-                file.IsReadOnly = false;
-            }
-
-            temporary.Delete(recursive: true);
         }
     }
 
     /// <summary>What a program writes to stdout. Its own words go to the log alone: they hold paths of this machine, and a reason goes into the result.</summary>
     /// <exception cref="UserError">It fails, or does not end in time.</exception>
-    private async Task<string> RunAsync(string[] command, string failure, TextWriter log, CancellationToken cancellationToken)
+    private async Task<string> RunAsync(
+        string[] command,
+        string failure,
+        TextWriter log,
+        CancellationToken cancellationToken,
+        ScratchFolder? temporary = null
+    )
     {
         using var limited = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limited.CancelAfter(TimeSpan.FromSeconds(seconds));
-        using var process = Start(command);
+        using var process = Start(command, temporary);
+        using var child = ExitCleanup.CreateForChild(process);
         try
         {
             process.StandardInput.Close();
@@ -194,15 +193,10 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
         {
             throw new UserError($"{failure} within {seconds} s");
         }
-        finally
-        {
-            process.Kill(entireProcessTree: true);
-            await process.WaitForExitAsync(CancellationToken.None);
-        }
     }
 
     /// <exception cref="IOException">The program is not on this machine, which is no fault of the repository.</exception>
-    private static Process Start(string[] command)
+    private static Process Start(string[] command, ScratchFolder? temporary)
     {
         var start = new ProcessStartInfo(command[0], command[1..])
         {
@@ -216,6 +210,12 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
                 ["GIT_LFS_SKIP_SMUDGE"] = "1",
             },
         };
+
+        // A scan that is killed cannot delete its own temporary files.
+        if (temporary is not null)
+        {
+            start.Environment[OperatingSystem.IsWindows() ? "TMP" : "TMPDIR"] = temporary.Path;
+        }
 
         // What decides the answer stands in the options, and so in the key.
         foreach (

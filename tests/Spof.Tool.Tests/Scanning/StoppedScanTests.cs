@@ -69,17 +69,17 @@ public sealed class StoppedScanTests
         }
     }
 
-    /// <summary>SIGINT is signal 2, the second bit of the mask.</summary>
-    private static bool IgnoresInterrupts() =>
+    /// <summary>Signal 1 is the first bit of the mask. SIGINT is signal 2.</summary>
+    internal static bool IgnoresSignal(int number) =>
         File.Exists("/proc/self/status")
         && File.ReadLines("/proc/self/status").FirstOrDefault(l => l.StartsWith("SigIgn:", StringComparison.Ordinal)) is { } mask
-        && (Convert.ToUInt64(mask[7..].Trim(), 16) & 2) != 0;
+        && (Convert.ToUInt64(mask[7..].Trim(), 16) & (1UL << (number - 1))) != 0;
 
     [Fact]
     public async Task A_scan_that_the_user_interrupts_ends_with_130_and_leaves_nothing()
     {
         Assert.SkipWhen(
-            IgnoresInterrupts(),
+            IgnoresSignal(2),
             "What runs in the background of a shell ignores interrupts, and so does what it starts."
         );
         using var folder = Endless();
