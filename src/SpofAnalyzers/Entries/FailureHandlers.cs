@@ -117,9 +117,10 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
         (IsAsync(started) || started.Expression.ToString() == "Task.Run")
         && (node == started || started.Contains(node.FirstAncestorOrSelf<AnonymousFunctionExpressionSyntax>()));
 
-    /// <summary>True for a task that is returned as it is: its failure comes when the handlers are left.</summary>
+    /// <summary>True for a task that is returned without being awaited. It fails after control has left the handlers.</summary>
     private bool FailsLater(SyntaxNode node) =>
-        node is InvocationExpressionSyntax { Parent: ReturnStatementSyntax } call
+        node is InvocationExpressionSyntax call
+        && IsReturned(call)
         && (
             IsAsync(call)
             || (
@@ -128,6 +129,28 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
                 && TreeNames.NameOf(method.ReturnType) is "Task" or "ValueTask"
             )
         );
+
+    /// <summary>Returns true if the value is returned: directly, converted, or through a local that is used for nothing else.</summary>
+    private static bool IsReturned(SyntaxNode value) =>
+        value.Parent switch
+        {
+            ReturnStatementSyntax => true,
+            ParenthesizedExpressionSyntax or CastExpressionSyntax or ConditionalExpressionSyntax => IsReturned(value.Parent),
+            PostfixUnaryExpressionSyntax { RawKind: (int)SyntaxKind.SuppressNullableWarningExpression } => IsReturned(
+                value.Parent
+            ),
+            MemberAccessExpressionSyntax { Name.Identifier.ValueText: "AsTask", Parent: InvocationExpressionSyntax task } =>
+                IsReturned(task),
+            EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Parent.Parent.Parent: BlockSyntax block } local } =>
+                block
+                    .DescendantNodes()
+                    .OfType<IdentifierNameSyntax>()
+                    .Where(use => use.Identifier.ValueText == local.Identifier.ValueText && use.SpanStart >= local.Span.End)
+                    .ToList()
+                    is [var only]
+                    && IsReturned(only),
+            _ => false,
+        };
 
     /// <summary>What follows from the failure of a function where it is called: in a cache, a policy of Polly, or a method of ours.</summary>
     private (Need Need, string? Reason) InTaker(ArgumentSyntax function, InvocationExpressionSyntax taker)

@@ -83,6 +83,9 @@ public sealed class FailureTests
         "Ships, Weather"
     )]
     [InlineData("return await Unwaited(ships);", "Ships")]
+    [InlineData("return await Forgiven(ships);", "Ships")]
+    [InlineData("return await Held(ships);", "Ships")]
+    [InlineData("return await Waited(ships);", "Ships (Soft)")]
     [InlineData("return await Safely(() => ships.CountAsync());", "Ships (Soft)")]
     [InlineData("return await Twice(() => ships.CountAsync());", "Ships")]
     [InlineData("_ = ships.CountAsync(); return 0;", "Ships (Unknown)")]
@@ -105,6 +108,9 @@ public sealed class FailureTests
                     public static async Task<object?> AskAsync(NpgsqlDataSource ships, Weather weather) { {{body}} }
                     static async Task<object?> Both(NpgsqlDataSource ships, Weather weather) => (await ships.CountAsync(), await weather.NowAsync());
                     static Task<object?> Unwaited(NpgsqlDataSource ships) { try { return ships.CountAsync(); } catch { return Task.FromResult<object?>(0); } }
+                    static Task<object?> Forgiven(NpgsqlDataSource ships) { try { return (ships.CountAsync()!); } catch { return Task.FromResult<object?>(0); } }
+                    static Task<object?> Held(NpgsqlDataSource ships) { try { var count = ships.CountAsync(); return count; } catch { return Task.FromResult<object?>(0); } }
+                    static Task<object?> Waited(NpgsqlDataSource ships) { try { var count = ships.CountAsync(); count.Wait(); return count; } catch { return Task.FromResult<object?>(0); } }
                     static async Task<object?> Safely(Func<Task<object?>> ask) { try { return await ask(); } catch { return 0; } }
                     static async Task<object?> Again(Func<Task<object?>> ask, int left) { try { return await ask(); } catch when (left > 0) { return await Again(ask, left - 1); } }
                     static async Task<object?> Twice(Func<Task<object?>> ask) { try { return await ask(); } catch { Console.WriteLine(); } return await ask(); }
