@@ -103,11 +103,16 @@ internal sealed record CloudRoot(TargetKind Kind, string Format, string Path, st
     {
         var steps = (url ?? "").Split('?')[0].Split('/').Reverse().ToArray();
         var best = paths
+            .Where(path => !IsInSiblingFolder(path))
             .GroupBy(path => path.Split('/').Reverse().Zip(steps).TakeWhile(p => p.First == p.Second).Count())
             .MaxBy(g => g.Key);
         return RootedPath.Resolve(RootedPath.Folder(from), url ?? "") is { } beside && paths.Contains(beside) ? beside
             : best?.Key > 0 && Nearest(best.Where(path => path != from), path => path, from).ToList() is [var only] ? only
             : null;
+
+        // Of services/orders/stack.yaml and services/billing/stack.yaml, neither is the other.
+        bool IsInSiblingFolder(string path) =>
+            path.Split('/').Reverse().Zip(steps).SkipWhile(p => p.First == p.Second).Any(p => p.First == p.Second);
     }
 }
 
