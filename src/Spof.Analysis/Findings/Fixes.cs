@@ -42,6 +42,12 @@ internal static class Fixes
             + "data, and each is a single point of failure."
     );
 
+    public static readonly Remedy Replication = new(
+        "Use an operator or a managed service that replicates.",
+        "Until then, run 1 instance, so that all requests see the same data. If replication is set up outside the scanned files, "
+            + "set nodes[].failover in spof.yml."
+    );
+
     public static readonly Remedy UnknownInstances = new(
         "Set nodes[].replicas in spof.yml, and run at least two.",
         "The scanned files do not show how many instances run."

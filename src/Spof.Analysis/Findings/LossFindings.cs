@@ -175,6 +175,7 @@ internal sealed class LossFindings
             { Instances.Min: null, Instances.Max: not 1 } => $"The replica count of {name} is unknown.",
             { Instances.Min: > 1, Replication: ReplicationStyle.Unknown } =>
                 $"It is unknown whether the instances of {name} replicate.",
+            { Replication: ReplicationStyle.Independent } => $"{name} has no standby, because its instances do not replicate.",
             { Instances.Min: > 1 and var count } => $"{name} requires all of its {count} instances.",
             _ when isPossible => $"{name} runs 1 instance, and it is unknown whether callers require it.",
             { Instances.Max: not 1 } => $"{name} can scale down to 1 instance.",
@@ -193,6 +194,7 @@ internal sealed class LossFindings
         return component switch
         {
             _ when impacts.Modes is [Mode.Start] => Fixes.GetStartupFix(_target, component.Id),
+            { Replication: ReplicationStyle.Independent } => Fixes.Replication,
             { InstanceFix: not null } => _redundancy.Describe(component),
             _ when onlyPrimary => Fixes.AutomaticFailover,
             { Kind: ComponentKind.ThirdParty, StoreBehind: null } => Fixes.Fallback,

@@ -35,6 +35,7 @@ internal static class SystemFindings
             .. new PairFindings(target, evidence).All(),
             .. new UpdateFindings(target).All(),
             .. new DrainFindings(target).All(),
+            .. new ReplicationFindings(target).FindAll(),
             .. new WeaknessFindings(target).All(),
             .. new ColdStartFindings(target).All(),
             .. new CapacityFindings(target, evidence).All(),
@@ -64,7 +65,7 @@ internal static class SystemFindings
         };
 
     /// <summary>After a line of a template comes that of the value which was put there.</summary>
-    private static Finding WithValueHops(Finding finding) =>
+    public static Finding WithValueHops(Finding finding) =>
         finding.Chain.All(e => e.At.ValueAt is null)
             ? finding
             : finding with

@@ -104,5 +104,6 @@ internal readonly record struct Redundancy(int Instances, int Threshold, bool Ha
     }
 
     private static bool SharesNoState(Component component, bool favourable) =>
-        component.Replication == ReplicationStyle.Sharded || (component.Replication == ReplicationStyle.Unknown && !favourable);
+        component.Replication is ReplicationStyle.Sharded or ReplicationStyle.Independent
+        || (component.Replication == ReplicationStyle.Unknown && !favourable);
 }

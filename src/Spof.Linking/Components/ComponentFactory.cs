@@ -54,6 +54,7 @@ internal static class ComponentFactory
             HasLastingVolume =
                 workload.Containers.IsEmpty || workload.Cloud is not null ? null : workload.Volumes.Any(v => v.MayKeepData),
             SharedParts = [.. SharedParts(workload)],
+            RequiredObjects = workload.RequiredObjects.IsEmpty ? null : workload.RequiredObjects,
             Projects = [.. projects.Select(p => p.Id)],
             Evidence =
             [
@@ -91,6 +92,7 @@ internal static class ComponentFactory
             DrainBlockedBy = null,
             UpdateAt = null,
             SharedParts = [],
+            RequiredObjects = null,
             Checks = [],
             Unknowns = [],
         };
@@ -229,28 +231,38 @@ internal static class ComponentFactory
             ? byName
             : null;
 
-    private static ReplicationDeclaration ReplicationOf(WorkloadDeclaration workload, ComponentKind kind) =>
-        workload.Replication is { Members.Length: <= 1 } declared ? declared
-        : workload.Replication is not null
-            ? new ReplicationDeclaration { Style = ReplicationStyle.None, Failover = Failover.None }
-        : kind.IsStore() && workload.Instances.Max is null or > 1
-            ? new ReplicationDeclaration { Style = ReplicationStyle.Unknown }
-        : new ReplicationDeclaration
+    private static ReplicationDeclaration ReplicationOf(WorkloadDeclaration workload, ComponentKind kind)
+    {
+        if (workload.Replication is { Members.Length: <= 1 } declared)
         {
-            Style = ReplicationStyle.None,
-            Failover = kind.IsStore() ? Failover.None : Failover.ActiveActive,
-        };
+            return declared;
+        }
+
+        if (workload.Replication is null && !kind.IsStore())
+        {
+            return new() { Style = ReplicationStyle.None, Failover = Failover.ActiveActive };
+        }
+
+        if (workload.Replication is not null || workload.Instances.Max <= 1)
+        {
+            return new() { Style = ReplicationStyle.None, Failover = Failover.None };
+        }
+
+        return workload.Instances.Min > 1 && StockImages.IsStandalone(workload)
+            ? new() { Style = ReplicationStyle.Independent, Failover = Failover.None }
+            : new() { Style = ReplicationStyle.Unknown };
+    }
 
     /// <summary>The primary and the standbys that a write waits for.</summary>
     private static Count? RequiredToWrite(Count instances, int standbys) =>
         standbys > 0 && instances.Min is > 1 and { } n ? Count.Exactly(Math.Min(n, standbys + 1)) : null;
 
-    /// <summary>How many of so many members must be up. Stateless and replicated: 1 (a listed assumption). Quorum: ⌊n/2⌋+1. Sharded: all of them.</summary>
+    /// <summary>How many of so many members must be up. Stateless and replicated: 1 (a listed assumption). Quorum: ⌊n/2⌋+1. Sharded or independent: all of them.</summary>
     public static int Needed(int members, ReplicationStyle style) =>
         style switch
         {
             ReplicationStyle.Quorum => (members / 2) + 1,
-            ReplicationStyle.Sharded => members,
+            ReplicationStyle.Sharded or ReplicationStyle.Independent => members,
             _ => 1,
         };
 

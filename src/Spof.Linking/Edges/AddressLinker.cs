@@ -152,7 +152,7 @@ internal sealed class AddressLinker(
         }
 
         var isPlatformName = hosts.IsPlatformName(endpoint.Host);
-        if (isPlatformName && projects.Find(endpoint.Host, caller, evidence[^1].At.Path) is { } project)
+        if (isPlatformName && projects.Find(endpoint.Host, caller, evidence[^1].At) is { } project)
         {
             return (project, Match.Project);
         }

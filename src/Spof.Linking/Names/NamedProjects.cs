@@ -16,9 +16,9 @@ internal sealed class NamedProjects(TargetGraph graph, ProjectMatcher matcher)
 
     /// <param name="host">A name that only the platform could answer to.</param>
     /// <param name="caller">Who calls it.</param>
-    /// <param name="file">The file that names it: of equal names the nearest is meant.</param>
+    /// <param name="at">The location that names it: of equal names the nearest is meant.</param>
     /// <returns>Id of the component; null where the name is that of no project, or several workloads run it.</returns>
-    public string? Find(string host, Caller caller, string file)
+    public string? Find(string host, Caller caller, SourcePosition at)
     {
         // What speaks to a store means no project, and the backend of a route is a declared one or missing.
         if (
@@ -26,7 +26,7 @@ internal sealed class NamedProjects(TargetGraph graph, ProjectMatcher matcher)
             || graph.Find(caller.From)?.Kind == ComponentKind.Route
             || HostClassifier.Classify(host, HostContext.Empty).Class
                 is not (HostClass.SingleLabel or HostClass.KubernetesService)
-            || matcher.Named(host.Split('.')[0], file) is not { } project
+            || matcher.Named(host.Split('.')[0], at.Path) is not { } project
         )
         {
             return null;
@@ -48,6 +48,13 @@ internal sealed class NamedProjects(TargetGraph graph, ProjectMatcher matcher)
         }
 
         var id = runs is [var only] ? only : project.Id;
+        if (runs.Length == 1 && graph.Declaration.Kind == TargetKind.Kubernetes && graph.Find("host:" + host) is null)
+        {
+            // The pods run, but only a Service gives them a DNS name.
+            var service = $"k8s:{caller.Scope}/Service/{host.Split('.')[0]}";
+            graph.AddUnknown(new Unknown(service, $"no Service in the scanned files has the name '{host}'", at));
+        }
+
         graph.AddAlias("host:" + host, id);
         return id;
     }

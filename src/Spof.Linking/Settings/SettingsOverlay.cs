@@ -179,8 +179,10 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             changed = changed with
             {
                 Failover = new Failover(failover),
+                Required = component.Replication == ReplicationStyle.Independent ? Count.Exactly(1) : changed.Required,
                 Replication =
-                    component.Kind.IsStore() && component.Replication is ReplicationStyle.None or ReplicationStyle.Unknown
+                    component.Kind.IsStore()
+                    && component.Replication is ReplicationStyle.None or ReplicationStyle.Unknown or ReplicationStyle.Independent
                         ? ReplicationStyle.PrimaryReplica
                         : component.Replication,
                 Unknowns = [.. changed.Unknowns.Where(u => u.What is not ("replication" or "failover"))],

@@ -169,11 +169,8 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
     {
         if (workload.Instances.Max == 0)
         {
-            model.Evaluation.AddGap(
-                workload.InstancesAt.At,
-                $"'{workload.Name}' has 0 replicas and is not analyzed",
-                GapKind.Note
-            );
+            var stopped = new StoppedWorkload(workload.Id, StoppedWorkload.NoReplicas);
+            model.Evaluation.Gaps.Add(stopped.ToGap(workload.InstancesAt.At, $"'{workload.Name}'"));
         }
 
         return workload.Instances.Max != 0;

@@ -1,49 +1,94 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>The ConfigMaps and Secrets that a pod takes over, as variables or as files.</summary>
+/// <summary>The objects that a pod refers to for its variables and volumes.</summary>
 internal static class ConfigurationObjects
 {
+    private const string Secret = "Secret";
+    private const string ConfigMap = "ConfigMap";
+    private const string Claim = "PersistentVolumeClaim";
+
+    /// <summary>Returns the ConfigMaps and Secrets that the running containers use.</summary>
     /// <param name="ns">Namespace of the pod.</param>
     /// <param name="podSpec">Specification of the pod.</param>
     public static IEnumerable<SharedPart> ObjectsUsedByPod(string ns, YamlNode podSpec) =>
-        References(podSpec)
-            .Where(r => r.Name?.Text is { Length: > 0 })
+        GetReferences(podSpec["containers"]?.Items ?? [], podSpec["volumes"]?.Items ?? [])
+            .Where(r => r.Kind != Claim)
             .Select(r => new SharedPart(
-                r.IsSecret ? SharedPartKind.Secret : SharedPartKind.Configuration,
-                $"k8s:{ns}/{KindOf(r.IsSecret)}/{r.Name!.Text}",
-                $"{KindOf(r.IsSecret)} {r.Name.Text}",
-                new Evidence(EvidenceLayer.Manifest, r.Name.At, $"{KindOf(r.IsSecret)} {r.Name.Text}")
+                r.Kind == Secret ? SharedPartKind.Secret : SharedPartKind.Configuration,
+                $"k8s:{ns}/{r.Kind}/{r.Name}",
+                $"{r.Kind} {r.Name}",
+                new Evidence(EvidenceLayer.Manifest, r.At, $"{r.Kind} {r.Name}")
             ))
             .DistinctBy(p => p.Id);
 
-    private static string KindOf(bool isSecret) => isSecret ? "Secret" : "ConfigMap";
-
-    private static IEnumerable<(bool IsSecret, YamlNode? Name)> References(YamlNode podSpec)
+    /// <summary>Returns the references that are not optional, once for each object and for each missing key.</summary>
+    /// <param name="ns">Namespace of the pod.</param>
+    /// <param name="podSpec">Specification of the pod.</param>
+    /// <param name="objects">The objects of the deployment target.</param>
+    /// <param name="values">The keys of its ConfigMaps and Secrets.</param>
+    /// <param name="claimTemplates">The <c>volumeClaimTemplates</c> of a StatefulSet, which replace volumes; otherwise null.</param>
+    public static IEnumerable<RequiredObject> GetRequiredObjects(
+        string ns,
+        YamlNode podSpec,
+        ObjectSet objects,
+        ConfigurationValues values,
+        YamlNode? claimTemplates
+    )
     {
-        foreach (var container in podSpec["containers"]?.Items ?? [])
-        {
-            foreach (var source in container["envFrom"]?.Items ?? [])
-            {
-                yield return (false, source.Find("configMapRef", "name"));
-                yield return (true, source.Find("secretRef", "name"));
-            }
+        var containers = (podSpec["initContainers"]?.Items ?? []).Concat(podSpec["containers"]?.Items ?? []);
+        var replaced = (claimTemplates?.Items ?? []).Select(t => t.Find("metadata", "name")?.Text).ToHashSet();
+        var volumes = (podSpec["volumes"]?.Items ?? []).Where(v => !replaced.Contains(v["name"]?.Text));
+        return GetReferences(containers, volumes)
+            .Where(r => r.Source["optional"]?.Boolean != true)
+            .Select(r => new RequiredObject(
+                $"{r.Kind} {r.Name}",
+                objects.Find(r.Kind, ns, r.Name) is not null,
+                FindMissingKey(r),
+                r.At
+            ))
+            .DistinctBy(o => (o.Name, o.MissingKey));
 
-            foreach (var variable in container["env"]?.Items ?? [])
-            {
-                yield return (false, variable.Find("valueFrom", "configMapKeyRef", "name"));
-                yield return (true, variable.Find("valueFrom", "secretKeyRef", "name"));
-            }
+        // An object without any key is a placeholder that something else fills.
+        string? FindMissingKey(Reference reference) =>
+            reference.Source["key"]?.Text is { } key
+            && values.ValuesOfObject(reference.Kind, ns, reference.Name) is [_, ..] declared
+            && declared.All(value => value.Key != key)
+                ? key
+                : null;
+    }
+
+    private static IEnumerable<Reference> GetReferences(IEnumerable<YamlNode> containers, IEnumerable<YamlNode> volumes) =>
+        containers.SelectMany(GetContainerReferences).Concat(volumes.SelectMany(GetVolumeReferences)).OfType<Reference>();
+
+    private static IEnumerable<Reference?> GetContainerReferences(YamlNode container)
+    {
+        foreach (var source in container["envFrom"]?.Items ?? [])
+        {
+            yield return ReadReference(ConfigMap, source["configMapRef"]);
+            yield return ReadReference(Secret, source["secretRef"]);
         }
 
-        foreach (var volume in podSpec["volumes"]?.Items ?? [])
+        foreach (var variable in container["env"]?.Items ?? [])
         {
-            yield return (false, volume.Find("configMap", "name"));
-            yield return (true, volume.Find("secret", "secretName"));
-            foreach (var source in volume.Find("projected", "sources")?.Items ?? [])
-            {
-                yield return (false, source.Find("configMap", "name"));
-                yield return (true, source.Find("secret", "name"));
-            }
+            yield return ReadReference(ConfigMap, variable.Find("valueFrom", "configMapKeyRef"));
+            yield return ReadReference(Secret, variable.Find("valueFrom", "secretKeyRef"));
         }
     }
+
+    private static IEnumerable<Reference?> GetVolumeReferences(YamlNode volume)
+    {
+        yield return ReadReference(ConfigMap, volume["configMap"]);
+        yield return ReadReference(Secret, volume["secret"], "secretName");
+        yield return ReadReference(Claim, volume["persistentVolumeClaim"], "claimName");
+        foreach (var source in volume.Find("projected", "sources")?.Items ?? [])
+        {
+            yield return ReadReference(ConfigMap, source["configMap"]);
+            yield return ReadReference(Secret, source["secret"]);
+        }
+    }
+
+    private static Reference? ReadReference(string kind, YamlNode? source, string nameField = "name") =>
+        source?[nameField] is { Text: [_, ..] name } node ? new Reference(kind, name, node.At, source) : null;
+
+    private sealed record Reference(string Kind, string Name, SourcePosition At, YamlNode Source);
 }

@@ -125,7 +125,8 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var pods = new PodIndex(workloads);
         var services = new ServiceReader(objects, pods);
         services.Read();
-        var operators = new OperatorReader(objects).Read();
+        var operatorReader = new OperatorReader(objects);
+        var operators = operatorReader.Read();
         var names = WithoutDoubles(services.Names, operators.SelectMany(o => o.Names));
         var clusters = ClusterDetection.Find(
             [
@@ -151,6 +152,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         gaps.AddRange([
             .. objectGaps,
             .. workloadGaps,
+            .. operatorReader.Gaps,
             .. ingresses.Gaps,
             .. gateways.Gaps,
             .. mesh.Gaps,
@@ -168,6 +170,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             .Routes.Concat(gateways.Routes)
             .Concat(mesh.Routes)
             .Concat(mounted.Routes)
+            .Concat(operatorReader.Routes)
             .OrderBy(r => r.Id, StringComparer.Ordinal)
             .ToImmutableArray();
         var exposures = services

@@ -17,6 +17,12 @@ internal sealed record OperatorResource
 
     /// <summary>Where the resource states anti-affinity; null when the operator has none of its own.</summary>
     public AntiAffinityStyle AntiAffinity { get; init; }
+
+    /// <summary>The setting that makes the operator stop all instances, and its value; null if there is none.</summary>
+    public (string[] Path, string Value)? StopSetting { get; init; }
+
+    /// <summary>For a connection pooler, returns the host that the resource forwards to; null for a store.</summary>
+    public Func<YamlNode, string?>? GetBackend { get; init; }
 }
 
 /// <summary>How an operator states that its pods keep apart.</summary>
@@ -90,6 +96,7 @@ internal static class OperatorCatalog
             Group = "postgresql.cnpg.io",
             Kind = "Cluster",
             AntiAffinity = AntiAffinityStyle.CloudNativePg,
+            StopSetting = (["metadata", "annotations", "cnpg.io/hibernation"], "on"),
             NameLabel = "cnpg.io/cluster",
             RoleLabel = "role",
             Parts =
@@ -105,6 +112,30 @@ internal static class OperatorCatalog
                     // The older minSyncReplicas gives way to availability: the operator lowers it while standbys are away.
                     SynchronousPath = "postgresql/synchronous",
                     Names = [("{0}-rw", Access.Both), ("{0}-ro", Access.Read), ("{0}-r", Access.Read)],
+                },
+            ],
+        },
+        // A CloudNativePG Pooler has a Service of its own name, and forwards to the Service of its type (rw by default).
+        new()
+        {
+            Group = "postgresql.cnpg.io",
+            Kind = "Pooler",
+            NameLabel = "cnpg.io/poolerName",
+            GetBackend = spec =>
+                spec.Find("cluster", "name")?.Text is { } cluster ? $"{cluster}-{spec["type"]?.Text ?? "rw"}" : null,
+            Parts =
+            [
+                new()
+                {
+                    Technology = "PgBouncer",
+                    Component = ComponentKind.LoadBalancer,
+                    CountPath = "instances",
+                    DefaultCount = 1,
+                    Style = ReplicationStyle.None,
+                    Failover = Failover.ActiveActive,
+                    Port = 5432,
+                    PodTemplatePath = "template/spec",
+                    Names = [("{0}", Access.Both)],
                 },
             ],
         },

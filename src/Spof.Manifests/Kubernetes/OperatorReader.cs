@@ -7,6 +7,12 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>Turns operator resources into workloads with replication and the host names that the operator makes.</summary>
 internal sealed class OperatorReader(ObjectSet objects)
 {
+    /// <summary>The routes from connection poolers to their stores. <see cref="Read"/> fills it.</summary>
+    public List<RouteDeclaration> Routes { get; } = [];
+
+    /// <summary>A note for each resource that is turned off. <see cref="Read"/> fills it.</summary>
+    public List<Gap> Gaps { get; } = [];
+
     public List<(WorkloadDeclaration Workload, IReadOnlyList<NameDeclaration> Names)> Read()
     {
         var found = new List<(WorkloadDeclaration, IReadOnlyList<NameDeclaration>)>();
@@ -15,6 +21,17 @@ internal sealed class OperatorReader(ObjectSet objects)
             if (OperatorCatalog.Find(resource.Group, resource.Kind) is not { } known)
             {
                 return;
+            }
+
+            if (FindStop(resource, known) is var (state, at))
+            {
+                Gaps.Add(new StoppedWorkload(resource.Id, state).ToGap(at, $"{resource.Kind} '{resource.Name}'"));
+                return;
+            }
+
+            if (resource.Spec is { } spec && known.GetBackend?.Invoke(spec) is { } backend)
+            {
+                Routes.Add(CreateRoute(resource, backend, known.Parts[0].Port));
             }
 
             var parts = known.Parts.Where(p => Exists(p, resource)).ToList();
@@ -27,6 +44,21 @@ internal sealed class OperatorReader(ObjectSet objects)
         });
         return found;
     }
+
+    private static (string State, SourcePosition At)? FindStop(KubernetesObject resource, OperatorResource known) =>
+        known.StopSetting is var (path, value) && resource.Node.Find(path) is { } setting && setting.Text == value
+            ? ($"is stopped by '{path[^1]}'", setting.At)
+            : null;
+
+    private static RouteDeclaration CreateRoute(KubernetesObject pooler, string backend, int? port) =>
+        new()
+        {
+            Id = $"{pooler.Id}#:{port}",
+            ViaWorkloadId = pooler.Id,
+            ListenPort = port,
+            Backends = [new(new EndpointAddress(backend, port), pooler.Namespace, IsBackup: false, pooler.ToEvidence())],
+            At = pooler.ToEvidence(),
+        };
 
     private static bool Exists(OperatorPart part, KubernetesObject resource) =>
         !part.IsOptional || Numbers(resource.Spec, part.CountPath).Any(n => n is not null);
@@ -60,7 +92,7 @@ internal sealed class OperatorReader(ObjectSet objects)
             Update = UpdateStyle.Rolling,
             Repair = SelfRepair.OnExitOrUnhealthy,
             // Like a StatefulSet: the data of a member must not be used twice.
-            Relocation = Relocation.OnceHostIsGone,
+            Relocation = part.Component.IsStore() ? Relocation.OnceHostIsGone : Relocation.Elsewhere,
             Kind = part.Component,
             Technology = part.Technology,
             Replication = new ReplicationDeclaration

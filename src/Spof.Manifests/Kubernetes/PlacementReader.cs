@@ -9,6 +9,7 @@ internal sealed class PlacementReader
     private readonly ImmutableArray<LimitDeclaration>.Builder _limitedBy = ImmutableArray.CreateBuilder<LimitDeclaration>();
     private readonly List<Unknown> _unknowns = [];
     private readonly Dictionary<DomainKind, List<string>> _limits = [];
+    private readonly Dictionary<DomainKind, Evidence> _colocated = [];
 
     private PlacementReader(string ns, YamlNode? labels)
     {
@@ -28,6 +29,7 @@ internal sealed class PlacementReader
         var reader = new PlacementReader(ns, labels);
         reader.ReadSpread(podSpec["topologySpreadConstraints"]);
         reader.ReadAntiAffinity(podSpec.Find("affinity", "podAntiAffinity"));
+        reader.ReadAffinity(podSpec.Find("affinity", "podAffinity"));
         reader.ReadLimits(podSpec["nodeSelector"], podSpec.Find("affinity", "nodeAffinity"));
         if (podSpec["nodeName"] is { Text: { } node } at)
         {
@@ -115,6 +117,8 @@ internal sealed class PlacementReader
             Host = _limits.GetValueOrDefault(DomainKind.Host) is [var host] ? host : null,
             Zones = [.. _limits.GetValueOrDefault(DomainKind.Zone) ?? []],
             Regions = [.. _limits.GetValueOrDefault(DomainKind.Region) ?? []],
+            OneHost = _colocated.GetValueOrDefault(DomainKind.Host),
+            OneZone = _colocated.GetValueOrDefault(DomainKind.Zone),
             Spread = _spread.ToImmutable(),
             LimitedBy = _limitedBy.ToImmutable(),
         };
@@ -170,15 +174,33 @@ internal sealed class PlacementReader
         }
     }
 
-    // A term about other pods keeps nothing apart among these.
-    private void AddAntiAffinity(YamlNode term, bool isHard)
+    /// <summary>Pods that require affinity to each other all follow the first one into its host or zone.</summary>
+    private void ReadAffinity(YamlNode? affinity)
     {
-        var key = term["topologyKey"]?.Text;
+        foreach (var term in affinity?["requiredDuringSchedulingIgnoredDuringExecution"]?.Items ?? [])
+        {
+            var key = term["topologyKey"]?.Text;
+            if (SelectsOwnPods(term) && Topology.KindOf(key) is { } kind)
+            {
+                _colocated.TryAdd(kind, Shown(term.At, $"podAffinity required, topologyKey: {key}"));
+            }
+        }
+    }
+
+    private bool SelectsOwnPods(YamlNode term)
+    {
         var isOwnNamespace =
             term["namespaces"]?.Items is not { Count: > 0 } named
             || named.Any(n => n.Text == _namespace)
             || term["namespaceSelector"] is YamlMapping { Entries.Count: 0 };
-        if (isOwnNamespace && LabelSelector.Matches(term["labelSelector"], _labels) && Topology.KindOf(key) is { } kind)
+        return isOwnNamespace && LabelSelector.Matches(term["labelSelector"], _labels);
+    }
+
+    // A term about other pods keeps nothing apart among these.
+    private void AddAntiAffinity(YamlNode term, bool isHard)
+    {
+        var key = term["topologyKey"]?.Text;
+        if (SelectsOwnPods(term) && Topology.KindOf(key) is { } kind)
         {
             _spread.Add(
                 new SpreadDeclaration(

@@ -47,9 +47,14 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         var replaced = objects.OfKind("Rollout").Select(ReferenceOf).OfType<KubernetesObject>().ToHashSet();
         objects.ReadEach(Kinds.SelectMany(objects.OfKind).Where(s => !replaced.Contains(s)), source =>
         {
-            if (WhyNotRunning(source) is { } reason)
+            var subject = $"{source.Kind} '{source.Name}'";
+            if (PodOf(source).Spec?["containers"]?.Items is not { Count: > 0 })
             {
-                gaps.Add(new Gap(source.At, $"{source.Kind} '{source.Name}' {reason}.", GapKind.Note));
+                gaps.Add(new Gap(source.At, $"{subject} has no pod template with containers and is not read.", GapKind.Note));
+            }
+            else if (FindStop(source) is var (state, at))
+            {
+                gaps.Add(new StoppedWorkload(source.Id, state).ToGap(at, subject));
             }
             else
             {
@@ -72,20 +77,17 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             GapKind.Note
         );
 
-    private string? WhyNotRunning(KubernetesObject source)
+    /// <summary>Returns how and where the workload is turned off; null if it runs.</summary>
+    private (string State, SourcePosition At)? FindStop(KubernetesObject source)
     {
-        if (PodOf(source).Spec?["containers"]?.Items is not { Count: > 0 })
+        if (source.Kind != "DaemonSet" && _scaling.InstancesOfWorkload(source) is { Instances.Max: 0, At.At: var at })
         {
-            return "has no pod template with containers and is not read";
+            return (StoppedWorkload.NoReplicas, at);
         }
 
-        if (source.Kind != "DaemonSet" && _scaling.InstancesOfWorkload(source).Instances.Max == 0)
-        {
-            return "has 0 replicas and is not analyzed";
-        }
-
-        var isSuspended = source.Kind is "CronJob" or "Job" && source.Spec?["suspend"]?.Boolean == true;
-        return isSuspended ? "is suspended and is not analyzed" : null;
+        return source.Kind is "CronJob" or "Job" && source.Spec?["suspend"] is { Boolean: true } suspend
+            ? ("is suspended", suspend.At)
+            : null;
     }
 
     private WorkloadReading Workload(KubernetesObject source)
@@ -110,7 +112,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         // Instances that must also keep apart do not all start; how many run then is another matter.
         if (instances.Max is null or > 1 && !placement.Spread.Any(s => s is { Kind: DomainKind.Host, IsHard: true }))
         {
-            placement = placement with { OneHost = _volumes.OneHost(source.Namespace, podSpec!) };
+            placement = placement with { OneHost = placement.OneHost ?? _volumes.OneHost(source.Namespace, podSpec!) };
         }
 
         var unknowns = containers.SelectMany(c => c.Unknowns).Concat(placementUnknowns).ToList();
@@ -144,6 +146,16 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             Relocation = _volumes.RelocationOf(source, podSpec!),
             Volumes = [.. _volumes.Read(source.Namespace, podSpec!, source.Spec?["volumeClaimTemplates"])],
             Configuration = [.. ConfigurationObjects.ObjectsUsedByPod(source.Namespace, podSpec!)],
+            RequiredObjects =
+            [
+                .. ConfigurationObjects.GetRequiredObjects(
+                    source.Namespace,
+                    podSpec!,
+                    objects,
+                    configuration,
+                    source.Spec?["volumeClaimTemplates"]
+                ),
+            ],
             DisruptionBudget = _budgets.BudgetForPods(source.Namespace, labels),
             Dapr = DaprSidecars.OfPod(source, metadata?["annotations"], objects, configuration),
             At = source.ToEvidence(),

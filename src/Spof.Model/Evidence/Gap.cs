@@ -58,6 +58,10 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore]
     public SharedName? Scale { get; init; }
 
+    /// <summary>The workload that is declared but does not run; null for any other gap.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public StoppedWorkload? Stopped { get; init; }
+
     /// <summary>The number of affected files. Each counts as one unknown value in the coverage.</summary>
     public int Files { get; init; } = 1;
 
@@ -75,6 +79,21 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
             GapKind.Error
         );
     }
+}
+
+/// <summary>A workload that a manifest declares and turns off.</summary>
+/// <param name="Id">The logical id of the workload.</param>
+/// <param name="State">How it is turned off, as the predicate of a sentence, such as "has 0 replicas".</param>
+public sealed record StoppedWorkload(string Id, string State)
+{
+    /// <summary>The <see cref="State"/> of a workload that is scaled to zero.</summary>
+    public const string NoReplicas = "has 0 replicas";
+
+    /// <summary>Creates the note that reports the workload.</summary>
+    /// <param name="at">The setting that turns it off.</param>
+    /// <param name="subject">The workload in words, such as "Deployment 'orders'".</param>
+    public Gap ToGap(SourcePosition at, string subject) =>
+        new(at, $"{subject} {State} and is not analyzed.", GapKind.Note) { Stopped = this };
 }
 
 /// <summary>A value that affects the result and is unknown, with the reason.</summary>

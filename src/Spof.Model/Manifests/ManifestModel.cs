@@ -156,6 +156,9 @@ public sealed record WorkloadDeclaration
     /// <summary>Configuration objects, secrets and files that its containers take over; images are told by the containers.</summary>
     public ImmutableArray<SharedPart> Configuration { get; init; } = [];
 
+    /// <summary>The objects without which its pods do not start.</summary>
+    public ImmutableArray<RequiredObject> RequiredObjects { get; init; } = [];
+
     /// <summary>Cloud-specific facts; null if it is not a cloud resource.</summary>
     public CloudService? Cloud { get; init; }
 

@@ -46,6 +46,9 @@ public enum ReplicationStyle
 
     /// <summary>Each instance holds a part; losing one loses its part.</summary>
     Sharded,
+
+    /// <summary>The instances do not replicate. Each is a separate store with its own data.</summary>
+    Independent,
 }
 
 public enum FailoverKind
@@ -138,6 +141,9 @@ public sealed record Component
 
     /// <summary>Images, configuration and secrets that all its instances take from one place.</summary>
     public ImmutableArray<SharedPart> SharedParts { get; init; } = [];
+
+    /// <summary>The objects without which its instances do not start; null if there are none.</summary>
+    public ImmutableArray<RequiredObject>? RequiredObjects { get; init; }
 
     /// <summary>The availability that the user specifies; null if a default applies.</summary>
     public StatedAvailability? Availability { get; init; }

@@ -1,0 +1,71 @@
+using System.Collections.Frozen;
+
+namespace Spof.Linking;
+
+/// <summary>Recognizes a store that certainly does not replicate: an unchanged image with no setting that could enable replication.</summary>
+internal static class StockImages
+{
+    private const string OfficialPrefix = "library/";
+
+    /// <summary>Repositories whose entry point starts one standalone server unless it is configured otherwise.</summary>
+    private static readonly FrozenSet<string> Standalone = FrozenSet.Create(
+        StringComparer.Ordinal,
+        "postgres",
+        "postgis/postgis",
+        "pgvector/pgvector",
+        "mysql",
+        "mariadb",
+        "mssql/server",
+        "mongo",
+        "redis",
+        "valkey/valkey",
+        "rabbitmq"
+    );
+
+    /// <summary>Parts of variable names and arguments that may configure replication, directly or through a file or script.</summary>
+    private static readonly string[] ReplicationHints =
+    [
+        "repl",
+        "cluster",
+        "primary",
+        "master",
+        "slave",
+        "standby",
+        "sentinel",
+        "wsrep",
+        "hadr",
+        "erlang",
+        "conf",
+        "cnf",
+        "$",
+    ];
+
+    /// <summary>Returns true if the workload runs a stock image of a store without any setting, file or script for replication.</summary>
+    public static bool IsStandalone(WorkloadDeclaration workload)
+    {
+        // An init container or a sidecar can set up replication, but a metrics exporter cannot.
+        ContainerDeclaration[] containers = [.. workload.Containers.Where(c => !IsExporter(c))];
+        return containers is [{ Image: { } image, Build: null } container]
+            && Standalone.Contains(GetRepository(image))
+            && !workload.Volumes.Any(MayHoldConfiguration)
+            && !container.Environment.Select(v => v.Key).Concat(container.Arguments).Any(IsReplicationHint)
+            && !container.Arguments.Any(a => a is "-c" || a.EndsWith("sh", StringComparison.Ordinal));
+    }
+
+    private static bool IsExporter(ContainerDeclaration container) =>
+        container.Image is { } image && ImageName.Short(image).Contains("exporter", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Mirrors keep the official images below <c>library/</c>.</summary>
+    private static string GetRepository(string image)
+    {
+        var repository = ImageName.Repository(image);
+        var start = repository.LastIndexOf(OfficialPrefix, StringComparison.Ordinal);
+        return start < 0 ? repository : repository[(start + OfficialPrefix.Length)..];
+    }
+
+    private static bool MayHoldConfiguration(VolumeDeclaration volume) =>
+        volume.Kind == VolumeKind.Configuration || (volume.Kind == VolumeKind.Host && !volume.MayKeepData);
+
+    private static bool IsReplicationHint(string text) =>
+        Array.Exists(ReplicationHints, hint => text.Contains(hint, StringComparison.OrdinalIgnoreCase));
+}
