@@ -301,7 +301,13 @@ public sealed record Finding
     /// declaration in the manifest or, without one, the configuration key.
     /// </summary>
     [JsonIgnore]
-    public Evidence? Place =>
+    public Evidence? Place => ChangedLine ?? UsualPlace;
+
+    /// <summary>For a finding that a change causes, the changed line nearest to its evidence. It replaces the usual <see cref="Place"/>.</summary>
+    [JsonIgnore]
+    public Evidence? ChangedLine { get; init; }
+
+    private Evidence? UsualPlace =>
         Class is null or FailureClass.ThirdParty
         || (Class is FailureClass.Instance && NodeId.StartsWith("host:", StringComparison.Ordinal))
             ? Chain.FirstOrDefault()

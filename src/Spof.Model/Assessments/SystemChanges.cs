@@ -25,11 +25,11 @@ public sealed record SystemChanges
     /// </summary>
     public ImmutableArray<Gap> Broken { get; init; } = [];
 
-    /// <summary>
-    /// The addresses that are still in use although the change removes or stops their component. They are now unresolved, so
-    /// the result is inconclusive.
-    /// </summary>
-    public ImmutableArray<UnlinkedEndpoint> Dangling { get; init; } = [];
+    /// <summary>The errors and warnings that the change would have with the baseline's <c>spof.yml</c>, but not with its own.</summary>
+    public ImmutableArray<Finding> Hidden { get; init; } = [];
+
+    /// <summary>The settings of the gate that the change relaxes, in words, such as "gate.failOn from error to none".</summary>
+    public ImmutableArray<string> RelaxedSettings { get; init; } = [];
 
     /// <summary>The changes of errors and warnings.</summary>
     public IEnumerable<FindingChange> Notable => Findings.Where(c => c.Level >= FindingLevel.Warning);
@@ -38,7 +38,8 @@ public sealed record SystemChanges
     public bool IsWorse =>
         KnownBefore is not null
         || !Broken.IsEmpty
-        || !Dangling.IsEmpty
+        || !Hidden.IsEmpty
+        || !RelaxedSettings.IsEmpty
         || Downtimes.Any(d => d.IsWorse)
         || Notable.Any(c => c.Kind <= ChangeKind.Accepted);
 

@@ -15,10 +15,14 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
 
     // Objects of all types share one machine code; each type of values needs its own, which must be known while compiling.
     public override JsonConverter CreateConverter(Type typeToConvert, JsonSerializerOptions options) =>
-        typeToConvert == typeof(ImmutableArray<Mode>) ? new Converter<Mode>()
-        : typeToConvert == typeof(ImmutableArray<ImmutableArray<string>>) ? new Converter<ImmutableArray<string>>()
-        : (JsonConverter)
-            Activator.CreateInstance(typeof(ConverterOfObjects<>).MakeGenericType(typeToConvert.GetGenericArguments()))!;
+        typeToConvert.GetGenericArguments()[0] switch
+        {
+            var item when item == typeof(Mode) => new Converter<Mode>(),
+            var item when item == typeof(FailureClass) => new Converter<FailureClass>(),
+            var item when item == typeof(ImmutableArray<string>) => new Converter<ImmutableArray<string>>(),
+            _ => (JsonConverter)
+                Activator.CreateInstance(typeof(ConverterOfObjects<>).MakeGenericType(typeToConvert.GetGenericArguments()))!,
+        };
 
     private sealed class ConverterOfObjects<T> : Converter<T>
         where T : class;

@@ -24,6 +24,7 @@ internal sealed partial class SpofJsonTypes : JsonSerializerContext
         Names<AnswerPart>(),
         Names<Certainty>(),
         Names<ComponentKind>(),
+        Names<ComponentUsage>(),
         Names<Confidence>(),
         Names<DomainKind>(),
         Names<EntryKind>(),

@@ -5,6 +5,9 @@ public sealed record SpofSettings
 {
     public static SpofSettings Default { get; } = new();
 
+    /// <summary>The SHA-256 hash of the file's text, in hex, which shows whether a change touches it; null without a file.</summary>
+    public string? Hash { get; init; }
+
     /// <summary>Name of the system in reports.</summary>
     public string? System { get; init; }
 

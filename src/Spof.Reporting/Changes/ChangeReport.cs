@@ -67,6 +67,16 @@ public static partial class ChangeReport
     public static string Json(Assessment assessment)
     {
         var changes = assessment.Changes!;
+        var hidden = changes.Hidden.Select(f => new Row(
+            "hidden",
+            f.RuleId,
+            SarifText.LevelOf(f.Level),
+            f.NodeId,
+            f.NodeName,
+            f.Message,
+            f.Place?.At.ToString(),
+            f.Fingerprint
+        ));
         var findings = changes.Findings.Select(c => new Row(
             Words.Describe<ChangeKind>(c.Kind),
             c.RuleId,
@@ -83,7 +93,7 @@ public static partial class ChangeReport
                 changes.IsWorse,
                 assessment.System.Coverage.Share,
                 changes.KnownBefore,
-                [.. findings],
+                [.. findings, .. hidden],
                 [.. changes.Downtimes],
                 [.. changes.Parts]
             ),

@@ -3,7 +3,7 @@ namespace Spof.Reporting;
 /// <summary>What a change does, in the words that the terminal and the comment share.</summary>
 internal static class ChangeText
 {
-    private const int MostDangling = 5;
+    private const int MostHidden = 10;
 
     /// <summary>Such as "1 new, 1 resolved, 8 in total", of errors and warnings.</summary>
     public static string Counts(Assessment assessment, SystemChanges changes) =>
@@ -11,6 +11,7 @@ internal static class ChangeText
             ", ",
             changes
                 .Notable.GroupBy(c => c.Kind, (kind, same) => $"{same.Count()} {Words.Describe(kind)}")
+                .Concat(changes.Hidden.IsEmpty ? [] : [$"{changes.Hidden.Length} hidden"])
                 .DefaultIfEmpty("nothing new")
                 .Append($"{assessment.OpenFindings.Count(f => f.Level >= FindingLevel.Warning)} in total")
         );
@@ -58,17 +59,26 @@ internal static class ChangeText
             yield return $"Inconclusive: {broken.At} can no longer be read. {broken.Reason}";
         }
 
-        foreach (var address in (assessment.Changes?.Dangling ?? []).Take(MostDangling))
+        if (assessment.Changes?.RelaxedSettings is [_, ..] relaxed)
         {
-            var written = address.Evidence.LastOrDefault(hop => hop.Layer == EvidenceLayer.Config)
-                ?? address.Evidence.LastOrDefault();
-            yield return $"Inconclusive: '{address.Text}' no longer runs, but is still required{(written is null ? "" : $" at {written.At}")}. Restore it, or change the address. "
-                + $"If it runs elsewhere under the same name, add this to spof.yml: links: [{{ from: \"{address.From}\", to: \"host:{address.Text}\" }}].";
+            yield return $"This change relaxes the gate in spof.yml: {string.Join("; ", relaxed)}.";
         }
 
-        if (assessment.Changes?.KnownBefore is { } before)
+        var hidden = assessment.Changes?.Hidden ?? [];
+        foreach (var finding in hidden.Take(MostHidden))
         {
-            yield return $"Coverage fell from {Words.Known(before)} to {known}, so a resolved finding may only be hidden.";
+            yield return $"The change of spof.yml hides {SarifText.LevelOf(finding.Level)} {finding.RuleId}: {finding.Message}";
+        }
+
+        if (hidden.Length > MostHidden)
+        {
+            yield return $"It hides {Phrases.Count(hidden.Length - MostHidden, "more finding", "more findings")}.";
+        }
+
+        if (assessment.Changes is { KnownBefore: { } before } changes)
+        {
+            var caveat = changes.Notable.Any(c => c.Kind == ChangeKind.Gone) ? ", so a resolved finding may only be hidden" : "";
+            yield return $"Coverage fell from {Words.Known(before)} to {known}{caveat}.";
         }
     }
 

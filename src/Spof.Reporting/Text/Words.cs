@@ -93,8 +93,12 @@ internal static class Words
         : assessment.Changes is null ? null
         : "new";
 
-    public static string HowToAccept(Finding finding, SystemModel system) =>
-        $"spof risk accept {finding.Fingerprint[..8]}{(system.Repositories.IsEmpty ? "" : " --from RESULT")} --owner WHO --reason WHY --until DATE";
+    /// <summary>Returns the command that accepts a finding. A plain scan has no findings of a merge or of a change, so these need the result file.</summary>
+    public static string HowToAccept(Finding finding, SystemModel system)
+    {
+        var source = system.Repositories.IsEmpty && !ChangeRules.Contains(finding.RuleId) ? "" : " --from RESULT";
+        return $"spof risk accept {finding.Fingerprint[..8]}{source} --owner WHO --reason WHY --until DATE";
+    }
 
     /// <summary>A share from 0 to 1, never rounded up: "91%".</summary>
     public static string Known(double? share) => $"{Math.Floor((share ?? 0) * 100)}%";

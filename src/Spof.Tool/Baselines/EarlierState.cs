@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Spof.Analysis.Changes;
 using Spof.Model.Json;
 using Spof.Tool.Scanning;
 
@@ -24,7 +25,7 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
             var text = File.Exists(path)
                 ? File.ReadAllBytes(NamedPath.Check(path))
                 : throw new UserError($"'{path}' does not exist. Run 'spof baseline create' to create a baseline.");
-            return BaselineJson.Read(text) ?? Baseline.FromAssessment(SpofJson.Read(new MemoryStream(text)));
+            return BaselineJson.Read(text) ?? BaselineBuilder.Build(SpofJson.Read(new MemoryStream(text)));
         }
         catch (JsonException problem)
         {
@@ -35,7 +36,7 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
     /// <summary>Reads a baseline or result file, or scans a commit.</summary>
     /// <param name="name">A path or a Git ref. With <see cref="RefPrefix"/>, it is always a ref.</param>
     /// <exception cref="UserError">The name is both a file and a ref, or cannot be read as either.</exception>
-    public async Task<Baseline> FromFileOrCommitAsync(string name)
+    public async Task<EarlierVersion> FromFileOrCommitAsync(string name)
     {
         var isFile =
             !name.StartsWith(RefPrefix, StringComparison.Ordinal)
@@ -53,11 +54,11 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
             );
         }
 
-        return FromFile(name);
+        return new(FromFile(name));
     }
 
     /// <inheritdoc cref="GitCopy.Create"/>
-    public async Task<Baseline> FromCommitAsync(string reference, bool fromMergeBase)
+    public async Task<EarlierVersion> FromCommitAsync(string reference, bool fromMergeBase)
     {
         reference = reference.StartsWith(RefPrefix, StringComparison.Ordinal) ? reference[RefPrefix.Length..] : reference;
         using var copy = GitCopy.Create(root, reference, fromMergeBase, cancellationToken);
@@ -65,8 +66,8 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
         {
             var request = requestIn(copy.Root);
             return Directory.Exists(request.Folder)
-                ? Baseline.FromAssessment(await Scan.RunAsync(request, null, cancellationToken))
-                : Baseline.Empty;
+                ? new(BaselineBuilder.Build(await Scan.RunAsync(request, null, cancellationToken)), copy.Commit, request.Settings)
+                : new(Baseline.Empty);
         }
         catch (Exception problem) when (problem is UserError or SettingsException)
         {

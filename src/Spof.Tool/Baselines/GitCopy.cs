@@ -25,6 +25,9 @@ internal sealed class GitCopy : IDisposable
     /// <summary>It is called like the original, for systems and Compose projects take their names from folders.</summary>
     public string Root { get; }
 
+    /// <summary>The hash of the commit; null before the first commit of a repository.</summary>
+    public string? Commit { get; private init; }
+
     /// <param name="root">A folder of a work tree.</param>
     /// <param name="reference">A branch, tag or commit.</param>
     /// <param name="fromMergeBase">True for the last commit that it shares with the current one, so that what others have done since does not count.</param>
@@ -46,7 +49,7 @@ internal sealed class GitCopy : IDisposable
             throw new UserError($"Git cannot find '{reference}'. In a shallow clone, fetch more history (fetch-depth: 0).");
         }
 
-        var copy = new GitCopy(root, cancellationToken);
+        var copy = new GitCopy(root, cancellationToken) { Commit = commit };
         try
         {
             CreateFolder(copy.Root);

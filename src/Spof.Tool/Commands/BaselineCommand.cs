@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Spof.Analysis;
+using Spof.Analysis.Changes;
 using Spof.Model.Json;
 using Spof.Tool.Baselines;
 using Spof.Tool.Output;
@@ -21,7 +22,7 @@ internal static class BaselineCommand
         {
             using var held = await RepositoryFile.LockAsync(created.Scan.Place(parsed).Root, stderr, cancellationToken);
             var request = created.Request(parsed);
-            var baseline = Baseline.FromAssessment(await created.LoadAsync(parsed, stderr, cancellationToken));
+            var baseline = BaselineBuilder.Build(await created.LoadAsync(parsed, stderr, cancellationToken));
             Write(request.BaselineFile, baseline);
             var file = RepositoryFile.Shown(request.BaselineFile);
             if (created.Output.IsJson(parsed))

@@ -37,7 +37,7 @@ internal sealed class BaselineOptions(ScanOptions scan)
 
     /// <summary>Null where none is wanted.</summary>
     /// <exception cref="UserError">It cannot be had.</exception>
-    public async Task<Baseline?> LoadAsync(ParseResult parsed, ScanRequest request, CancellationToken cancellationToken)
+    public async Task<EarlierVersion?> LoadAsync(ParseResult parsed, ScanRequest request, CancellationToken cancellationToken)
     {
         var earlier = scan.Earlier(parsed, cancellationToken);
         return (parsed.GetValue(_baseline), parsed.GetValue(_since)) switch
@@ -47,7 +47,7 @@ internal sealed class BaselineOptions(ScanOptions scan)
             ({ } named, _) => await earlier.FromFileOrCommitAsync(named),
             (_, { } since) => await earlier.FromCommitAsync(since, fromMergeBase: true),
             _ => request.Settings.Baseline is not null || ShowsNewOnly(parsed, request.Settings)
-                ? EarlierState.FromFile(request.BaselineFile)
+                ? new(EarlierState.FromFile(request.BaselineFile))
                 : null,
         };
     }

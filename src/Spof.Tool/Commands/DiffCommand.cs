@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Spof.Analysis;
+using Spof.Analysis.Changes;
 using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
@@ -30,19 +30,24 @@ internal static class DiffCommand
         {
             var request = options.Request(parsed);
             var earlier = options.Earlier(parsed, cancellationToken);
-            var baseline = parsed.GetValue(mergeBase)
+            var version = parsed.GetValue(mergeBase)
                 ? await earlier.FromCommitAsync(parsed.GetValue(before)!, fromMergeBase: true)
                 : await earlier.FromFileOrCommitAsync(parsed.GetValue(before)!);
-            var now = options.Input.GetNames(parsed) is not [var head]
+            var head = options.Input.GetNames(parsed) is [var name] ? name : null;
+            var now = head is null
                 ? await Scan.RunAsync(request, null, cancellationToken)
-                : (await earlier.FromFileOrCommitAsync(head)).Source
+                : (await earlier.FromFileOrCommitAsync(head)).Baseline.Source
                     ?? throw new UserError(
                         $"'{head}' does not contain a system. Use a commit that does, or the result of a scan."
                     );
-            var compared =
-                now.System.Inputs.IsEmpty && baseline.Findings.IsEmpty
-                    ? throw new NothingToAnalyse("Nothing to analyze: neither side has a C# project or a manifest.")
-                    : Comparison.Compare(now, baseline);
+            if (now.System.Inputs.IsEmpty && version.Baseline is { Findings.IsEmpty: true, Components.IsEmpty: true })
+            {
+                throw new NothingToAnalyse("Nothing to analyze: neither side has a C# project or a manifest.");
+            }
+
+            var compared = head is null
+                ? await version.CompareAsync(now, request, cancellationToken)
+                : Comparison.Compare(now, version.Baseline);
             switch (options.Output.GetFormat(parsed))
             {
                 case FormatOptions.Json:

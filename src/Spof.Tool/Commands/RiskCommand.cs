@@ -136,15 +136,25 @@ internal static class RiskCommand
 
             return (int)ExitCode.Passed;
 
-            async Task<Assessment> AgainAsync() =>
-                isMerged
-                    ? SystemAnalyzer.JudgeByRepositories(
-                        assessment,
-                        [],
-                        RisksFile.Load(parsed.GetValue(source.Scan.Config), request.Folder, request.Folder, request.Today),
+            async Task<Assessment> AgainAsync()
+            {
+                if (isMerged)
+                {
+                    var risks = RisksFile.Load(
+                        parsed.GetValue(source.Scan.Config),
+                        request.Folder,
+                        request.Folder,
                         request.Today
-                    )
-                    : await Scan.RunAsync(source.Request(parsed), null, cancellationToken);
+                    );
+                    return SystemAnalyzer.JudgeByRepositories(assessment, [], risks, request.Today);
+                }
+
+                // Only the stored comparison has the findings about a change.
+                var changed = source.Request(parsed);
+                return ChangeRules.Contains(finding.RuleId)
+                    ? SystemAnalyzer.JudgeBySettings(assessment, changed.Settings, changed.Risks, changed.Today)
+                    : await Scan.RunAsync(changed, null, cancellationToken);
+            }
 
             string Said(Option<string> option) =>
                 parsed.GetValue(option)!.Trim() is { Length: > 0 } text

@@ -107,9 +107,9 @@ internal static class ScanCommand
                     var level = parsed.GetValue(failOn) is { } text
                         ? Enum.Parse<FindingLevel>(text, ignoreCase: true)
                         : request.Settings.FailOn ?? FindingLevel.Error;
-                    var baseline = await baselines.LoadAsync(parsed, request, limited);
+                    var earlier = await baselines.LoadAsync(parsed, request, limited);
                     var assessment = await Scan.RunAsync(request, progress, limited);
-                    assessment = baseline is null ? assessment : Comparison.Compare(assessment, baseline);
+                    assessment = earlier is null ? assessment : await earlier.CompareAsync(assessment, request, limited);
                     scanned = watch.Elapsed;
                     var judged = Gate.JudgeAssessment(
                         assessment,

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Text;
 using System.Threading.Channels;
 using Spof.Analysis;
+using Spof.Analysis.Changes;
 using Spof.Files;
 using Spof.Model.Json;
 using Spof.Tool.Scanning;
@@ -50,7 +51,7 @@ internal static class WatchCommand
                     try
                     {
                         var now = await ScanAsync();
-                        var compared = Comparison.Compare(now, Baseline.FromAssessment(before));
+                        var compared = Comparison.Compare(now, BaselineBuilder.Build(before));
                         if (compared.Changes!.Broken is [var broken, ..])
                         {
                             // A file that is half written hides findings; it does not cure them.

@@ -67,78 +67,101 @@ internal static class Gate
             );
         }
 
-        if (Array.Find(judged, t => t.StandsInFor is not null) is { } local)
+        Finding[] open = [.. assessment.OpenFindings.Where(f => !f.IsInBaseline)];
+        var isCompared = assessment.Changes is not null;
+        string[] reasons = [.. DescribeFailures(open, failOn, budget, isCompared)];
+        var alone = assessment.Basis == AnswerBasis.CodeAlone ? ", code only: no deployment files were found" : "";
+        var failure = new GateResult(ExitCode.Gate, string.Join("; ", reasons) + alone);
+
+        // These findings are certain, however much else is unknown.
+        if (Array.Exists(open, f => f.RuleId is ChangeRules.Outage or ChangeRules.LostRedundancy && f.Level >= failOn))
         {
-            return new GateResult(
-                ExitCode.Incomplete,
-                $"inconclusive: {local.StandsInFor} was not read (use --target to treat the {(local.Kind == TargetKind.Aspire ? "AppHost" : "Compose files")} as production)"
-            );
+            return failure;
+        }
+
+        if (FindMissingBasis(assessment, budget) is { } missing)
+        {
+            return new GateResult(ExitCode.Incomplete, missing);
+        }
+
+        if (reasons.Length > 0)
+        {
+            return failure;
+        }
+
+        if (FindDoubt(assessment, open) is { } doubt)
+        {
+            return new GateResult(ExitCode.Incomplete, $"inconclusive: {doubt}");
+        }
+
+        var baseline = isCompared ? " compared with the baseline" : "";
+        return new GateResult(ExitCode.Passed, $"passed (fail-on {GetName(failOn)}){baseline}{alone}");
+    }
+
+    private static string GetName(FindingLevel level) => level.ToString().ToLowerInvariant();
+
+    private static IEnumerable<string> DescribeFailures(Finding[] open, FindingLevel failOn, bool budget, bool isCompared)
+    {
+        var prefix = isCompared ? "new " : "";
+        string[] counts =
+        [
+            .. open.Where(f => f.Level >= failOn && f.RuleId != ChangeRules.NewUnknown)
+                .GroupBy(f => f.Level)
+                .OrderByDescending(same => same.Key)
+                .Select(same => Phrases.Count(same.Count(), prefix + GetName(same.Key), $"{prefix}{GetName(same.Key)}s")),
+        ];
+        if (counts.Length > 0)
+        {
+            yield return $"{string.Join(" and ", counts)} (fail-on {GetName(failOn)})";
+        }
+
+        if (budget && open.Count(f => f.RuleId == MissedTarget) is > 0 and var missed)
+        {
+            yield return $"{Phrases.Count(missed, "entry point misses its SLO", "entry points miss their SLOs")} (gate.budget)";
+        }
+    }
+
+    /// <summary>Returns why the findings cannot be trusted; null if they can.</summary>
+    private static string? FindMissingBasis(Assessment assessment, bool budget)
+    {
+        if (assessment.System.JudgedTargets.FirstOrDefault(t => t.StandsInFor is not null) is { } local)
+        {
+            var form = local.Kind == TargetKind.Aspire ? "AppHost" : "Compose files";
+            return $"inconclusive: {local.StandsInFor} was not read (use --target to treat the {form} as production)";
         }
 
         if (assessment.Basis == AnswerBasis.TooLittle)
         {
-            return new GateResult(
-                ExitCode.Incomplete,
-                $"inconclusive: coverage {Math.Floor((coverage.Share ?? 0) * 100):0}% is below {assessment.LeastCoverage:0.#}% (gate.coverage)"
-            );
+            var percent = Math.Floor((assessment.System.Coverage.Share ?? 0) * 100);
+            return $"inconclusive: coverage {percent:0}% is below {assessment.LeastCoverage:0.#}% (gate.coverage)";
         }
 
         if (assessment.Changes?.Broken is [var broken, ..])
         {
-            return new GateResult(
-                ExitCode.Incomplete,
-                $"inconclusive: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read"
-            );
+            return $"inconclusive: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read";
         }
 
-        if (assessment.Changes?.Dangling is [var dangling, ..])
-        {
-            return new GateResult(
-                ExitCode.Incomplete,
-                $"inconclusive: '{SafeText.MakeSafe(dangling.Text)}' is no longer deployed but is still required"
-            );
-        }
+        return budget && NotEstimated(assessment) is { } unknown
+            ? $"the availability of '{unknown.Name}' could not be estimated (gate.budget)"
+            : null;
+    }
 
-        var open = assessment.OpenFindings.Where(f => !f.IsInBaseline).ToArray();
-        var isNew = assessment.Changes is null ? "" : "new ";
-        if (budget && NotEstimated(assessment) is { } unknown)
-        {
-            return new GateResult(
-                ExitCode.Incomplete,
-                $"the availability of '{unknown.Name}' could not be estimated (gate.budget)"
-            );
-        }
-
-        var tripped = open.Where(f => f.Level >= failOn)
-            .GroupBy(f => f.Level)
-            .OrderByDescending(g => g.Key)
-            .Select(g => Counted(g.Count(), isNew + g.Key.ToString().ToLowerInvariant()))
-            .ToArray();
-        var missed = budget ? open.Count(f => f.RuleId == MissedTarget) : 0;
-        var level = failOn.ToString().ToLowerInvariant();
-        string[] reasons =
+    /// <summary>Returns why the absence of findings is no pass; null if it is one.</summary>
+    private static string? FindDoubt(Assessment assessment, Finding[] open)
+    {
+        string[] names =
         [
-            .. tripped.Length > 0 ? new[] { $"{string.Join(" and ", tripped)} (fail-on {level})" } : [],
-            .. missed > 0
-                ? new[]
-                {
-                    $"{missed} {(missed == 1 ? "entry point misses its SLO" : "entry points miss their SLOs")} (gate.budget)",
-                }
-                : [],
+            .. open.Where(f => f is { RuleId: ChangeRules.NewUnknown, Level: >= FindingLevel.Warning })
+                .Select(f => $"'{f.NodeName}'")
+                .Distinct(),
         ];
-        var alone = assessment.Basis == AnswerBasis.CodeAlone ? ", code only: no deployment files were found" : "";
-        var failed = assessment.System.Gaps.FirstOrDefault(g =>
-            g is { IsError: true, Subject: GapSubject.Rendering } && assessment.LeastCoverage > 0
-        );
-        return reasons.Length > 0 ? new GateResult(ExitCode.Gate, string.Join("; ", reasons) + alone)
-            : failed is not null
-                ? new GateResult(ExitCode.Incomplete, $"inconclusive: some {failed.Deploys} files could not be rendered")
-            : new GateResult(
-                ExitCode.Passed,
-                $"passed (fail-on {level}){(isNew.Length > 0 ? " compared with the baseline" : "")}{alone}"
-            );
+        if (names.Length > 0)
+        {
+            return $"the change makes facts about {SafeText.MakeSafe(Phrases.List(names, most: 2))} unknown ({ChangeRules.NewUnknown})";
+        }
 
-        static string Counted(int n, string word) => n == 1 ? $"1 {word}" : $"{n} {word}s";
+        var failed = assessment.System.Gaps.FirstOrDefault(g => g is { IsError: true, Subject: GapSubject.Rendering });
+        return failed is not null && assessment.LeastCoverage > 0 ? $"some {failed.Deploys} files could not be rendered" : null;
     }
 
     /// <summary>An entry point with a target and without an estimate: nobody knows whether it keeps to it.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Spof.Analysis.Changes;
 using Spof.Tool.Baselines;
 using Spof.Tool.Commands;
 using Spof.Tool.Output;
@@ -77,7 +78,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
         }
 
         // The baseline comes first, so spof.yml never names a file that could not be written.
-        BaselineCommand.Write(RepositoryFile.Inside(request.Root, file), Baseline.FromAssessment(assessment));
+        BaselineCommand.Write(RepositoryFile.Inside(request.Root, file), BaselineBuilder.Build(assessment));
         RepositoryFile.Write(request.Root, settings, SettingsTemplate.WithBaseline(RepositoryFile.Read(request.Root, settings)));
         return new(
             SetupAction.Wrote,

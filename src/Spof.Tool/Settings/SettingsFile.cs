@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Spof.Files;
 
 namespace Spof.Tool.Settings;
@@ -12,10 +14,17 @@ internal static class SettingsFile
     /// <param name="root">Root of the repository.</param>
     /// <exception cref="UserError">The named file is missing, or a link leads out of the root.</exception>
     /// <exception cref="SettingsException">The file is wrong.</exception>
-    public static SpofSettings Load(string? named, string folder, string root) =>
-        Locate(named, folder, root) is { } file
-            ? SettingsReader.Read(Shown(file, folder), Read(file, root))
-            : SpofSettings.Default;
+    public static SpofSettings Load(string? named, string folder, string root)
+    {
+        if (Locate(named, folder, root) is not { } file)
+        {
+            return SpofSettings.Default;
+        }
+
+        var text = Read(file, root);
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(text.ReplaceLineEndings("\n")));
+        return SettingsReader.Read(Shown(file, folder), text) with { Hash = Convert.ToHexStringLower(hash) };
+    }
 
     /// <summary>Its full path; null where there is none.</summary>
     /// <inheritdoc cref="Load"/>

@@ -137,11 +137,9 @@ public sealed class DiffTests : IDisposable
         _shop.Write("compose.yaml", Stack.Replace("COUNT", "1", StringComparison.Ordinal));
         await Programs.CommitAsync(_shop.Folder);
         _shop.Write("compose.yaml", Stack.Replace("COUNT", "'${COUNT}'", StringComparison.Ordinal));
-        Assert.Contains(
-            "| uncertain note | **web** |",
-            (await _shop.AskAsync("diff", "HEAD", "--format", "md")).Out,
-            StringComparison.Ordinal
-        );
+        var comment = (await _shop.AskAsync("diff", "HEAD", "--format", "md")).Out;
+        Assert.Contains("| new warning | **web** | The replica count of", comment, StringComparison.Ordinal);
+        Assert.DoesNotContain("resolved", comment, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -238,78 +236,8 @@ public sealed class DiffTests : IDisposable
         manifest[..manifest.IndexOf("---\napiVersion: apps/v1\nkind: StatefulSet", StringComparison.Ordinal)];
 
     [Theory]
-    [InlineData(true, "--since", "HEAD")]
-    [InlineData(false, "--since", "HEAD")]
-    [InlineData(true, "--new-only")]
-    [InlineData(false, "--new-only")]
-    public async Task A_store_that_is_deleted_or_stopped_while_it_is_needed_does_not_pass(
-        bool isDeleted,
-        params string[] compared
-    )
-    {
-        _shop.Write("spof.yml", "gate: { coverage: 0 }");
-        await _shop.AskAsync("baseline", "create");
-        await Programs.CommitAsync(_shop.Folder);
-        _shop.Write(
-            App,
-            isDeleted
-                ? WithoutDatabase(Shop.Manifest)
-                : Shop.Manifest.Replace("replicas: 1\n  serviceName", "replicas: 0\n  serviceName", StringComparison.Ordinal)
-        );
-
-        var (code, text, error) = await _shop.ScanAsync(compared);
-
-        Assert.Equal((4, "gate: inconclusive: 'orders-db' is no longer deployed but is still required\n"), (code, error));
-        Assert.Contains("still required at deploy/app.yaml:", text, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("orders-db")]
-    [InlineData("orders-db.shop.svc.cluster.local")]
-    public async Task The_link_that_is_offered_for_a_store_elsewhere_brings_a_verdict(string host)
-    {
-        var manifest = Shop.Manifest.Replace("//orders-db/", $"//{host}/", StringComparison.Ordinal);
-        _shop.Write("spof.yml", "gate: { coverage: 0 }");
-        _shop.Write(App, manifest);
-        await Programs.CommitAsync(_shop.Folder);
-        _shop.Write(App, WithoutDatabase(manifest));
-        var said = string.Join(
-            ' ',
-            (await _shop.ScanAsync("--since", "HEAD")).Out.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)
-        );
-
-        _shop.Write(
-            "spof.yml",
-            "gate: { coverage: 0 }\n"
-                + said[said.IndexOf("links: [", StringComparison.Ordinal)..(said.IndexOf("}].", StringComparison.Ordinal) + 2)]
-        );
-
-        Assert.Equal(1, (await _shop.ScanAsync("--since", "HEAD")).Code);
-    }
-
-    [Fact]
-    public async Task A_store_is_told_by_the_name_of_its_service()
-    {
-        var manifest = Shop.Manifest.Replace(
-            "StatefulSet\nmetadata: { name: orders-db",
-            "StatefulSet\nmetadata: { name: postgres",
-            StringComparison.Ordinal
-        );
-        _shop.Write("spof.yml", "gate: { coverage: 0 }");
-        _shop.Write(App, manifest);
-        await Programs.CommitAsync(_shop.Folder);
-        _shop.Write(App, WithoutDatabase(manifest));
-
-        Assert.Contains(
-            "'orders-db' is no longer deployed",
-            (await _shop.ScanAsync("--since", "HEAD")).Error,
-            StringComparison.Ordinal
-        );
-    }
-
-    [Theory]
-    [InlineData("orders.example.com", "", 0)]
-    [InlineData("other-db", "", 0)]
+    [InlineData("orders.example.com", "", 4)]
+    [InlineData("other-db", "", 4)]
     [InlineData(
         "orders-db",
         "links: [{ from: web, to: 'host:orders-db', strength: hard }]\nnodes: [{ match: 'host:orders-db', sla: 99.99 }]",

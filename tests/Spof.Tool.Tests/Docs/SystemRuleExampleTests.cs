@@ -1,3 +1,4 @@
+using Spof.Analysis.Changes;
 using Spof.Model;
 using Spof.Reporting;
 using Spof.Tool.Settings;
@@ -10,6 +11,9 @@ namespace Spof.Tool.Tests.Docs;
 public sealed class SystemRuleExampleTests
 {
     private const string SettingsFile = "spof.yml";
+
+    /// <summary>The folder that holds the baseline of an example about a change.</summary>
+    private const string Before = "before/";
 
     /// <summary>The rules from SPOF6000 on. <c>CodeRuleExampleTests</c> covers the others, which all have an analyzer.</summary>
     public static TheoryData<string> Rules => [.. RuleBook.All.Select(page => page.Id).Where(id => id[4] >= '6')];
@@ -33,22 +37,32 @@ public sealed class SystemRuleExampleTests
         Assert.Empty(assessment.Findings.Where(finding => finding.RuleId == rule).Select(finding => finding.Message));
     }
 
-    private static Task<Assessment> ScanAsync(string rule, string section)
+    private static async Task<Assessment> ScanAsync(string rule, string section)
     {
         var example = RuleExample.Read(
             Path.Combine(Repository.Root, "docs", "rules", rule + ".md"),
             Path.Combine(Repository.Root, "tests", "Spof.Tool.Tests", "Docs", "Examples"),
             section
         );
-        var system = new SmallSystem();
+        var (system, earlier) = (new SmallSystem(), new SmallSystem());
         foreach (var (path, text) in example.Files)
         {
-            system.File(path, text);
+            if (path.StartsWith(Before, StringComparison.Ordinal))
+            {
+                earlier.File(path[Before.Length..], text);
+            }
+            else
+            {
+                system.File(path, text);
+            }
         }
 
         var settings = example.Files.TryGetValue(SettingsFile, out var yaml)
             ? SettingsReader.Read(SettingsFile, yaml)
             : SpofSettings.Default;
-        return system.ScanAsync(settings);
+        var assessment = await system.ScanAsync(settings);
+        return ChangeRules.Contains(rule)
+            ? Comparison.Compare(assessment, BaselineBuilder.Build(await earlier.ScanAsync(settings)))
+            : assessment;
     }
 }

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Xml.Linq;
 using Markdig;
 using Spof.Analysis;
+using Spof.Analysis.Changes;
 using Spof.Manifests.Yaml;
 using Spof.Model;
 using Spof.Reporting;

@@ -1,4 +1,4 @@
-namespace Spof.Analysis;
+namespace Spof.Analysis.Changes;
 
 /// <summary>Answers "what does this change make worse?": holds an assessment against what was there before.</summary>
 public sealed class Comparison
@@ -25,14 +25,45 @@ public sealed class Comparison
         _services = now
             .System.JudgedTargets.DistinctBy(t => t.Id)
             .ToDictionary(t => t.Id, t => new Lazy<ServiceMap>(() => new(t)));
-        _today = Baseline
-            .FromAssessment(now)
-            .Findings.DistinctBy(f => f.Fingerprint)
+        _today = BaselineBuilder
+            .GetFindings(now)
+            .DistinctBy(f => f.Fingerprint)
             .ToDictionary(f => f.Fingerprint, StringComparer.Ordinal);
     }
 
-    /// <summary>The assessment with its <see cref="Assessment.Changes"/>, and with a mark on each finding that the baseline has.</summary>
-    public static Assessment Compare(Assessment now, Baseline before) => new Comparison(now, before).Run();
+    /// <summary>Compares a result with a baseline.</summary>
+    /// <param name="now">The result after the change.</param>
+    /// <param name="before">The state before the change.</param>
+    /// <param name="applySettings">Applies the user's severities and accepted risks to the findings about the change; null for none.</param>
+    /// <returns>
+    /// The result with its <see cref="Assessment.Changes"/>, with the findings of <see cref="ChangeRules"/>, and with a mark on
+    /// each finding that the baseline has.
+    /// </returns>
+    public static Assessment Compare(Assessment now, Baseline before, Func<Assessment, Assessment>? applySettings = null)
+    {
+        // A stored result may come from an earlier comparison.
+        var plain = now with { Findings = now.Findings.RemoveAll(f => ChangeRules.Contains(f.RuleId)) };
+        return new Comparison(plain, before).Run(applySettings ?? (assessment => assessment));
+    }
+
+    /// <summary>Adds the findings that only a change of <c>spof.yml</c> removes or lowers. They no longer count as resolved.</summary>
+    /// <param name="compared">The result of <see cref="Compare"/>.</param>
+    /// <param name="withEarlierSettings">The result of the same comparison, with the files scanned under the baseline's settings.</param>
+    public static Assessment AddHidden(Assessment compared, Assessment withEarlierSettings)
+    {
+        var levels = compared.JudgedFindings.ToLookup(f => f.Fingerprint, f => f.Level, StringComparer.Ordinal);
+        ImmutableArray<Finding> hidden =
+        [
+            .. withEarlierSettings.OpenFindings.Where(f =>
+                f.Level >= FindingLevel.Warning && levels[f.Fingerprint].All(level => level < f.Level)
+            ),
+        ];
+        var fingerprints = hidden.Select(f => f.Fingerprint).ToHashSet(StringComparer.Ordinal);
+        var changes = compared.Changes!.Findings.RemoveAll(c =>
+            c.Kind is ChangeKind.Better or ChangeKind.Gone && fingerprints.Contains(c.Before!.Fingerprint)
+        );
+        return compared with { Changes = compared.Changes with { Findings = changes, Hidden = hidden } };
+    }
 
     /// <summary>The id of all that answers there, of which an entry point may be some routes.</summary>
     private static string WholeOf(string id, ImmutableArray<string> routes) =>
@@ -60,7 +91,7 @@ public sealed class Comparison
                     )
             );
 
-    private Assessment Run()
+    private Assessment Run(Func<Assessment, Assessment> applySettings)
     {
         var earlier = Match();
         var changes = _now
@@ -71,17 +102,41 @@ public sealed class Comparison
             .Where(c => c.Kind <= ChangeKind.Worse)
             .Select(c => c.Now!.Fingerprint)
             .ToHashSet(StringComparer.Ordinal);
+        ImmutableArray<Gap> broken = [.. _now.System.Gaps.Where(g => g.IsError).ExceptBy(_before.Broken, g => g.At.Path)];
+
+        // What an unreadable file declares only seems to be removed.
+        var ofChange = applySettings(
+            _now with
+            {
+                Findings = broken.IsEmpty ? ChangeFindings.Find(_now.System, _before, changes) : [],
+            }
+        );
+        changes.InsertRange(0, ofChange.JudgedFindings.Select(f => ChangeOf(f, null)!));
         changes.AddRange(
             _before
                 .Findings.ExceptBy(earlier.Values.Select(f => f.Fingerprint), f => f.Fingerprint)
                 .OrderByDescending(f => f.Level)
                 .Select(f => new FindingChange(ChangeKind.Gone, null, f, []))
         );
+
+        // A finding that disappears behind an outage is not resolved.
+        if (
+            ofChange.OpenFindings.Any(f =>
+                f is { RuleId: ChangeRules.Outage or ChangeRules.NewUnknown, Level: >= FindingLevel.Warning }
+            )
+        )
+        {
+            changes.RemoveAll(c => c.Kind is ChangeKind.Uncertain or ChangeKind.Better or ChangeKind.Gone);
+        }
+
+        var acceptances = ofChange.Findings.Select(f => f.Acceptance?.At).ToHashSet();
         var source = _before.Source;
         return _now with
         {
+            System = _now.System with { Remarks = _now.System.Remarks.RemoveAll(r => r.IsStale && acceptances.Contains(r.At)) },
             Findings =
             [
+                .. ofChange.Findings,
                 .. _now.Findings.Select(f =>
                     f with
                     {
@@ -99,8 +154,7 @@ public sealed class Comparison
                     ? []
                     : [.. Downtimes(source).Distinct().OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)],
                 Parts = source is null ? [] : [.. Parts(source)],
-                Broken = [.. _now.System.Gaps.Where(g => g.IsError).ExceptBy(_before.Broken, g => g.At.Path)],
-                Dangling = [.. Dangling()],
+                Broken = broken,
                 KnownBefore =
                     _now.System.Coverage.Missing > source?.System.Coverage.Missing
                     && _now.System.Coverage.Share < source.System.Coverage.Share
@@ -108,27 +162,6 @@ public sealed class Comparison
                         : null,
             },
         };
-    }
-
-    /// <summary>A host is told by its first label, a part by its name and those of its services. A baseline of findings knows only the parts that have one.</summary>
-    private IEnumerable<UnlinkedEndpoint> Dangling()
-    {
-        var gone = (
-            _before.Source is { } source
-                ? NamesIn(source)
-                : _before.Findings.Where(f => f.TargetId is not null).Select(f => f.NodeName)
-        ).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var present = NamesIn(_now).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        gone.ExceptWith(present);
-        return UnlinkedIn(_now)
-            .Where(u => gone.Contains(u.Text.Split('.')[0]) && !present.Contains(u.Text))
-            .ExceptBy(_before.Source is null ? [] : UnlinkedIn(_before.Source).Select(u => u.Text), u => u.Text);
-
-        static IEnumerable<string> NamesIn(Assessment assessment) =>
-            PartsOf(assessment).SelectMany(p => p.Part.Aliases.Select(id => id[(id.LastIndexOf('/') + 1)..]).Append(p.Part.Name));
-
-        static IEnumerable<UnlinkedEndpoint> UnlinkedIn(Assessment assessment) =>
-            assessment.System.JudgedTargets.SelectMany(t => t.Unlinked).Where(u => u is { IsSoft: false, IsProject: false });
     }
 
     /// <summary>
@@ -163,8 +196,16 @@ public sealed class Comparison
 
         return earlier;
 
-        (string, string, FailureClass?, string?) Likeness(KnownFinding finding) =>
-            (finding.RuleId, finding.NodeName, finding.Class, lasting.Contains(finding.TargetId) ? finding.TargetId : null);
+        (string, string?, FailureClass?, string?) Likeness(KnownFinding finding)
+        {
+            var target = lasting.Contains(finding.TargetId) ? finding.TargetId : null;
+
+            // The host of a Compose project has the name of the project, which is also in the id of the target.
+            var isNamedAfterTarget =
+                finding.Class == FailureClass.Host
+                && finding.TargetId!.EndsWith($":{finding.NodeName}", StringComparison.Ordinal);
+            return (finding.RuleId, isNamedAfterTarget ? null : finding.NodeName, finding.Class, target);
+        }
     }
 
     private FindingChange? ChangeOf(Finding now, KnownFinding? before)

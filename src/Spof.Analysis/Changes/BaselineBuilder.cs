@@ -1,0 +1,61 @@
+namespace Spof.Analysis.Changes;
+
+/// <summary>Creates the baseline of a result.</summary>
+public static class BaselineBuilder
+{
+    /// <summary>Returns what a later scan needs to know about this result. Findings about a change are not part of it.</summary>
+    public static Baseline Build(Assessment assessment)
+    {
+        var system = assessment.System;
+        TargetState[] targets = [.. system.JudgedTargets.Select(t => new TargetState(t))];
+        return new(
+            [.. GetFindings(assessment)],
+            [.. system.JudgedTargets.SelectMany(t => t.EntryPoints, (t, e) => new KnownEntryPoint(t.Id, e.Id, e.Name, e.Routes))],
+            [
+                .. system
+                    .Targets.Where(t => t.Kind != TargetKind.Code)
+                    .Select(t => new KnownTarget(t.Id, t.Role == TargetRole.Judged)),
+            ],
+            [.. targets.SelectMany(t => t.Components).Select(c => c.Facts)],
+            [.. targets.SelectMany(t => t.Unresolved).Select(a => a.Facts)],
+            [.. system.Gaps.Where(g => g.IsError).Select(g => g.At.Path).Distinct()],
+            [.. GetUnreadInputs(system).Select(g => g.Reason).Distinct()]
+        )
+        {
+            Source = assessment,
+        };
+    }
+
+    /// <summary>Returns the gaps behind which a component may be declared.</summary>
+    internal static IEnumerable<Gap> GetUnreadInputs(SystemModel system) =>
+        system.Gaps.Where(g =>
+            g is { Kind: not GapKind.Note, Subject: not (GapSubject.Packages or GapSubject.ProjectStatement) }
+        );
+
+    /// <summary>Returns the findings, sorted by rule and node.</summary>
+    internal static IEnumerable<KnownFinding> GetFindings(Assessment assessment)
+    {
+        var instances = assessment
+            .System.JudgedTargets.SelectMany(t => t.Components, (t, c) => (Key: ((string?)t.Id, c.Id), c.Instances.Min))
+            .DistinctBy(c => c.Key)
+            .ToDictionary();
+        return assessment
+            .JudgedFindings.Where(f => !ChangeRules.Contains(f.RuleId))
+            .Select(f => new KnownFinding(
+                f.RuleId,
+                f.NodeId,
+                f.NodeName,
+                f.TargetId,
+                f.Class,
+                f.Level,
+                f.IsAccepted,
+                instances.GetValueOrDefault((f.TargetId, f.NodeId)),
+                f.Place?.At.Path,
+                f.Stops,
+                f.Fingerprint
+            ))
+            .OrderBy(f => f.RuleId, StringComparer.Ordinal)
+            .ThenBy(f => f.NodeId, StringComparer.Ordinal)
+            .ThenBy(f => f.Fingerprint, StringComparer.Ordinal);
+    }
+}

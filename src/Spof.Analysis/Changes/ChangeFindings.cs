@@ -1,0 +1,28 @@
+namespace Spof.Analysis.Changes;
+
+/// <summary>Finds what a change breaks, makes unknown or makes less redundant. Other findings cannot show this, because they disappear.</summary>
+internal static class ChangeFindings
+{
+    /// <param name="system">The system after the change.</param>
+    /// <param name="before">The state before the change.</param>
+    /// <param name="changes">The changes of the other findings.</param>
+    /// <returns>The findings of <see cref="ChangeRules"/>, errors first.</returns>
+    public static ImmutableArray<Finding> Find(SystemModel system, Baseline before, IReadOnlyCollection<FindingChange> changes)
+    {
+        var diff = new SystemDiff(system, before);
+        var outages = new OutageFindings(diff);
+        List<ChangeFinding> found = [.. outages.FindLostDeployments()];
+
+        // Without a production deployment, replica counts and addresses are unknown anyway.
+        if (found.Count == 0 && system.IsProductionRead)
+        {
+            found = outages.FindAll();
+            var explained = found.Select(f => f.NodeId).ToHashSet(StringComparer.Ordinal);
+            var unknowns = new UnknownFindings(diff, outages).FindAll(changes);
+            var losses = new RedundancyFindings(diff, changes).FindAll();
+            found.AddRange(unknowns.Concat(losses).Where(f => !explained.Contains(f.NodeId)));
+        }
+
+        return [.. found.Select(f => f.ToFinding()).DistinctBy(f => f.Fingerprint).OrderByDescending(f => f.Level)];
+    }
+}

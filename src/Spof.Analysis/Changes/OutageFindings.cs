@@ -1,0 +1,296 @@
+namespace Spof.Analysis.Changes;
+
+/// <summary>SPOF7070: a change removes, stops or disconnects something that is still required.</summary>
+internal sealed class OutageFindings
+{
+    private const string RestoreOrDisconnect =
+        "Restore it, or remove what refers to it. If it now runs outside the scanned files, add a link from its callers to "
+        + "'host:NAME' in spof.yml.";
+
+    private readonly SystemDiff _diff;
+    private readonly ILookup<string, AddressState> _addressesByName;
+    private readonly ILookup<string, Unknown> _unknownsById;
+    private readonly ILookup<string, Gap> _stops;
+    private readonly HashSet<AddressState> _reported = new(ReferenceEqualityComparer.Instance);
+
+    public OutageFindings(SystemDiff diff)
+    {
+        _diff = diff;
+        _addressesByName = diff.NewAddresses.ToLookup(a => a.Facts.Text.Split('.')[0], StringComparer.OrdinalIgnoreCase);
+        _unknownsById = diff.Targets.SelectMany(t => t.Target.Unknowns).ToLookup(u => u.What, StringComparer.Ordinal);
+        _stops = diff.System.Gaps.Where(g => g.Stopped is not null).ToLookup(g => g.Stopped!.Id, StringComparer.Ordinal);
+    }
+
+    /// <summary>Returns true if a finding of <see cref="FindAll"/> reports the address.</summary>
+    public bool IsReported(AddressState address) => _reported.Contains(address);
+
+    /// <summary>Returns a finding for each analyzed deployment that is gone or no longer analyzed, unless a new one replaces it.</summary>
+    public IEnumerable<ChangeFinding> FindLostDeployments()
+    {
+        string[] analyzed = [.. _diff.System.JudgedTargets.Where(t => t.Kind != TargetKind.Code).Select(t => t.Id)];
+        if (analyzed.Except(_diff.Before.Targets.Select(t => t.Id)).Any())
+        {
+            yield break;
+        }
+
+        foreach (var id in _diff.Before.Targets.Where(t => t.IsAnalyzed).Select(t => t.Id).Except(analyzed))
+        {
+            if (_diff.System.Targets.Any(t => t.Id == id) || _diff.System.Variants.Any(v => v.Id == id))
+            {
+                var fix = $"Select it with '--target {id}', or accept the change.";
+                yield return new(ChangeRules.NewUnknown, id, id, $"The deployment '{id}' is no longer analyzed.", fix, []);
+            }
+            else
+            {
+                var problem = $"The deployment '{id}' was removed, so none of its services run.";
+                yield return ReplaceUncertain([new(ChangeRules.Outage, id, id, problem, "Restore its manifests.", [])])[0];
+            }
+        }
+    }
+
+    /// <summary>Returns the findings about single components and addresses.</summary>
+    public List<ChangeFinding> FindAll() =>
+        ReplaceUncertain([
+            .. _diff.Before.Components.Where(c => c.IsDeployed).Select(FindLoss).OfType<ChangeFinding>(),
+            .. _diff.Components.SelectMany(FindMissingKeys),
+            .. _diff
+                .NewAddresses.Where(a => a.Facts.IsRequired && !IsReported(a))
+                .Select(FindMisspelling)
+                .OfType<ChangeFinding>(),
+        ]);
+
+    private static IEnumerable<string> GetIds(KnownComponent component) => component.Aliases.Prepend(component.Id);
+
+    private static string DescribeCallers(IEnumerable<string> names)
+    {
+        string[] quoted = [.. names.Distinct().Select(name => $"'{name}'")];
+        return quoted switch
+        {
+            [var only] => $"{only} still depends on it",
+            [var first, var second] => $"{first} and {second} still depend on it",
+            _ => $"{Phrases.List(quoted, most: 2)} still depend on it",
+        };
+    }
+
+    private ChangeFinding? FindLoss(KnownComponent earlier)
+    {
+        ComponentState[] matches = [.. _diff.FindCurrent(earlier)];
+        var hosts = GetIds(earlier).Select(id => id[(id.LastIndexOf('/') + 1)..]).Append(earlier.Name);
+
+        // A variable that no client reads is no call.
+        AddressState[] addresses =
+        [
+            .. hosts
+                .Distinct(StringComparer.OrdinalIgnoreCase)
+                .SelectMany(host => _addressesByName[host])
+                .Where(a => a.Facts is { IsRequired: true } or { Technology: not null })
+                .Where(_reported.Add),
+        ];
+        var services = GetIds(earlier).SelectMany(id => _unknownsById[id]);
+        var emptyService = earlier.Usage == ComponentUsage.Optional ? null : services.FirstOrDefault();
+        var finding = Array.Find(matches, c => c.Facts is { IsDeployed: true } && c.Component.Instances.Max != 0) is { } running
+            ? FindDisconnection(earlier, running, addresses, emptyService)
+            : FindAbsence(earlier, matches.FirstOrDefault(), addresses, emptyService);
+        if (finding is null)
+        {
+            return null;
+        }
+
+        var isSoft = earlier.Usage == ComponentUsage.Optional && !Array.Exists(addresses, a => a.Facts.IsRequired);
+        return finding with { IsSoft = isSoft, Chain = [.. finding.Chain, .. addresses.Take(2).SelectMany(a => a.Evidence)] };
+    }
+
+    /// <summary>Checks a component that still runs.</summary>
+    private ChangeFinding? FindDisconnection(
+        KnownComponent earlier,
+        ComponentState current,
+        AddressState[] addresses,
+        Unknown? emptyService
+    )
+    {
+        var name = current.Facts.Name;
+        if (emptyService is not null)
+        {
+            var problem = $"'{name}' no longer receives requests: {emptyService.Reason}.";
+            Evidence[] chain = emptyService.At is { } at ? [ChangeFinding.CreateEvidence(at)] : [];
+            return ChangeFinding.Create(
+                ChangeRules.Outage,
+                current,
+                problem,
+                "Fix the Service.",
+                [.. chain, .. current.Component.Evidence]
+            );
+        }
+
+        if (addresses is [var address, ..])
+        {
+            var problem =
+                $"'{address.Facts.Caller}' can no longer reach '{name}' as '{address.Facts.Text}': {address.Endpoint.Reason}.";
+            return ChangeFinding.Create(ChangeRules.Outage, current, problem, "Fix the address.", []);
+        }
+
+        var isWorker = current.Target.Services.Find(current.Facts.Id)?.Role == ServiceRole.Worker;
+        if (
+            earlier is { IsPublic: true, Kind: ComponentKind.Workload }
+            && !isWorker
+            && !current.Target.IsReachedFromOutside(current.Facts.Id)
+        )
+        {
+            const string Fix =
+                "Restore its route. If a route outside the scanned files leads to it, add it to entryPoints in spof.yml.";
+            var problem = $"'{name}' was public, and no route leads to it now.";
+            return ChangeFinding.Create(ChangeRules.Outage, current, problem, Fix, current.Component.Evidence);
+        }
+
+        return null;
+    }
+
+    /// <summary>Checks a component that no longer runs. <paramref name="rest"/> is its project or its declaration with 0 replicas.</summary>
+    private ChangeFinding? FindAbsence(
+        KnownComponent earlier,
+        ComponentState? rest,
+        AddressState[] addresses,
+        Unknown? emptyService
+    )
+    {
+        var calls = rest?.Target.GetCalls(rest.Facts.Id).ToArray() ?? [];
+        string[] callers =
+        [
+            .. addresses.Select(a => a.Facts.Caller),
+            .. calls.Select(d => rest!.Target.Services.GetName(d.From)),
+        ];
+        if (FindStop(earlier, rest) is var (state, at))
+        {
+            var effect = callers.Length > 0 ? $"but {DescribeCallers(callers)}" : "so it is down";
+            var isNeeded = callers.Length > 0 || earlier.Usage != ComponentUsage.Optional;
+            return isNeeded ? Create($"'{earlier.Name}' {state}, {effect}.", at) with { IsExplicit = true } : null;
+        }
+
+        if (callers.Length > 0)
+        {
+            return Create(
+                $"'{earlier.Name}' was removed, but {DescribeCallers(callers)}.",
+                addresses.Length > 0 ? null : calls[0].Evidence.LastOrDefault()?.At
+            );
+        }
+
+        if (emptyService is not null)
+        {
+            return Create($"'{earlier.Name}' was removed, but its Service remains.", emptyService.At);
+        }
+
+        if (earlier.IsEntryPoint && _diff.System.Projects.FirstOrDefault(p => earlier.Projects.Contains(p.Id)) is { } project)
+        {
+            var problem = $"'{earlier.Name}' was removed, so the project {project.AssemblyName} no longer runs.";
+            return Create(problem, new SourcePosition(project.Path, 1));
+        }
+
+        if (
+            earlier is { IsPublic: true, Kind: ComponentKind.Gateway or ComponentKind.LoadBalancer }
+            && FindRouteWithoutProxy() is { } route
+        )
+        {
+            return Create(
+                $"'{earlier.Name}' was removed, but the route '{route.Name}' still needs a proxy.",
+                route.Evidence.FirstOrDefault()?.At
+            );
+        }
+
+        // Nothing refers to it, so this is a clean removal unless it has moved into an input that is not read.
+        return _diff.NewGap is not null && earlier.Usage != ComponentUsage.Optional
+            ? Create($"'{earlier.Name}' is no longer found.", null)
+            : null;
+
+        ChangeFinding Create(string problem, SourcePosition? place) =>
+            new(
+                ChangeRules.Outage,
+                earlier.Id,
+                earlier.Name,
+                problem,
+                RestoreOrDisconnect,
+                place is null ? [] : [ChangeFinding.CreateEvidence(place)]
+            )
+            {
+                TargetId = _diff.Targets.FirstOrDefault(t => t.Target.Id == earlier.TargetId)?.Target.Id,
+            };
+    }
+
+    private (string State, SourcePosition? At)? FindStop(KnownComponent earlier, ComponentState? rest)
+    {
+        if (GetIds(earlier).SelectMany(id => _stops[id]).FirstOrDefault() is { } gap)
+        {
+            return (gap.Stopped!.State, gap.At);
+        }
+
+        return rest is { Component.Instances.Max: 0 } && earlier.Instances != 0
+            ? (StoppedWorkload.NoReplicas, rest.Component.Evidence.FirstOrDefault()?.At)
+            : null;
+    }
+
+    /// <summary>Returns an Ingress or Gateway API route if no public proxy is left that could serve it.</summary>
+    private EntryPoint? FindRouteWithoutProxy() =>
+        _diff.Components.Any(c => c.Facts is { IsPublic: true, Kind: ComponentKind.Gateway or ComponentKind.LoadBalancer })
+            ? null
+            : _diff
+                .Targets.SelectMany(t => t.Target.EntryPoints)
+                .FirstOrDefault(e => e.Kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute);
+
+    private IEnumerable<ChangeFinding> FindMissingKeys(ComponentState current)
+    {
+        var known = _diff.FindEarlier(current)?.MissingObjects ?? [];
+        return from required in current.Component.RequiredObjects ?? []
+            where required.MissingKey is not null && current.Facts.Usage != ComponentUsage.Optional
+            let missing = required.DescribeMissing()!
+            where !known.Contains(missing)
+            let problem = $"'{current.Facts.Name}' cannot start: {required.Name} has no key '{required.MissingKey}'."
+            select ChangeFinding.Create(
+                ChangeRules.Outage,
+                current,
+                problem,
+                "Add the key, or fix the reference.",
+                [ChangeFinding.CreateEvidence(required.At, required.Name)]
+            ) with
+            {
+                Subject = missing,
+                IsExplicit = true,
+            };
+    }
+
+    /// <summary>Checks for a host name that does not exist and resembles a component that has lost its callers or its public route.</summary>
+    private ChangeFinding? FindMisspelling(AddressState address)
+    {
+        var similar = address.Endpoint.Candidates.Select(address.Target.Find).OfType<ComponentState>();
+        if (similar.FirstOrDefault(IsDisconnected) is not { } meant)
+        {
+            return null;
+        }
+
+        _reported.Add(address);
+        var problem =
+            $"'{address.Facts.Caller}' calls '{address.Facts.Text}', which does not exist, and no longer reaches '{meant.Facts.Name}'.";
+        return ChangeFinding.Create(ChangeRules.Outage, meant, problem, "Fix the address.", address.Evidence);
+
+        bool IsDisconnected(ComponentState current) =>
+            _diff.FindEarlier(current) is { } earlier
+            && (current.Facts.Usage < earlier.Usage || (earlier.IsPublic && !current.Facts.IsPublic));
+    }
+
+    /// <summary>A component that seems to be missing may be declared in an input that the change adds and that is not read.</summary>
+    private List<ChangeFinding> ReplaceUncertain(List<ChangeFinding> findings)
+    {
+        if (_diff.NewGap is not { } gap || findings.FindAll(f => !f.IsExplicit) is not [var first, ..] uncertain)
+        {
+            return findings;
+        }
+
+        var names = Phrases.List(uncertain.Select(f => $"'{f.NodeName}'").Distinct(), most: 2);
+        var unknown = first with
+        {
+            RuleId = ChangeRules.NewUnknown,
+            Problem = $"The state of {names} is now unknown, because {gap.At.Path} is not read completely.",
+            Fix = $"Make that input readable, or accept the change. The reason is: {gap.Reason.TrimEnd('.')}.",
+            Chain = [ChangeFinding.CreateEvidence(gap.At), .. first.Chain],
+        };
+        return [.. findings.Where(f => f.IsExplicit), unknown];
+    }
+}

@@ -1,0 +1,65 @@
+namespace Spof.Analysis.Changes;
+
+/// <summary>Matches the components and unresolved addresses of a result with those of a baseline.</summary>
+internal sealed class SystemDiff
+{
+    private readonly HashSet<string> _sharedTargets;
+    private readonly ILookup<string, ComponentState> _currentByKey;
+    private readonly ILookup<string, KnownComponent> _earlierByKey;
+
+    public SystemDiff(SystemModel system, Baseline before)
+    {
+        System = system;
+        Before = before;
+        Targets = [.. system.JudgedTargets.Select(t => new TargetState(t))];
+        _sharedTargets = [.. before.Components.Select(c => c.TargetId).Intersect(system.JudgedTargets.Select(t => t.Id))];
+        _currentByKey = Components
+            .SelectMany(c => GetKeys(c.Facts), (component, key) => (component, key))
+            .ToLookup(p => p.key, p => p.component, StringComparer.OrdinalIgnoreCase);
+        _earlierByKey = before
+            .Components.SelectMany(GetKeys, (component, key) => (component, key))
+            .ToLookup(p => p.key, p => p.component, StringComparer.OrdinalIgnoreCase);
+        NewAddresses =
+        [
+            .. Targets.SelectMany(t => t.Unresolved).ExceptBy(before.Unresolved.SelectMany(GetCovered), a => a.Facts),
+        ];
+        NewGap = BaselineBuilder.GetUnreadInputs(system).ExceptBy(before.Unread, g => g.Reason).FirstOrDefault();
+
+        // An address that was required before is not new if it has become optional.
+        static KnownAddress[] GetCovered(KnownAddress address) => [address, address with { IsRequired = false }];
+    }
+
+    public SystemModel System { get; }
+
+    public Baseline Before { get; }
+
+    /// <summary>The analyzed targets of the result.</summary>
+    public ImmutableArray<TargetState> Targets { get; }
+
+    public IEnumerable<ComponentState> Components => Targets.SelectMany(t => t.Components);
+
+    /// <summary>The unresolved addresses that the baseline does not have under the same caller and text.</summary>
+    public ImmutableArray<AddressState> NewAddresses { get; }
+
+    /// <summary>An input that is not read and that the baseline did not have. A component that seems missing may be declared there.</summary>
+    public Gap? NewGap { get; }
+
+    /// <summary>Returns the components of the result that may be the given one of the baseline, the best match first.</summary>
+    public IEnumerable<ComponentState> FindCurrent(KnownComponent earlier) =>
+        GetKeys(earlier).SelectMany(key => _currentByKey[key]);
+
+    /// <summary>Returns the component of the baseline that the given one was; null for a new component.</summary>
+    public KnownComponent? FindEarlier(ComponentState current) =>
+        GetKeys(current.Facts).SelectMany(key => _earlierByKey[key]).FirstOrDefault();
+
+    /// <summary>
+    /// Returns the keys by which a component is recognized, the most specific first. Ids contain namespaces and folders, so the name
+    /// recognizes a component that has moved. The Services and projects recognize one that was renamed.
+    /// </summary>
+    private IEnumerable<string> GetKeys(KnownComponent component)
+    {
+        var scope = _sharedTargets.Contains(component.TargetId) ? component.TargetId : "";
+        string[] keys = [component.Id, .. component.Aliases, $"{component.Kind} {component.Name}", .. component.Projects];
+        return keys.Select(key => $"{scope} {key}");
+    }
+}

@@ -1,0 +1,183 @@
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Changes;
+
+/// <summary>A component with the facts that a baseline keeps about it.</summary>
+internal sealed record ComponentState(TargetState Target, Component Component, KnownComponent Facts);
+
+/// <summary>An unresolved address with the facts that a baseline keeps about it.</summary>
+internal sealed record AddressState(TargetState Target, UnlinkedEndpoint Endpoint, KnownAddress Facts)
+{
+    /// <summary>The evidence, starting with the line that sets the address.</summary>
+    public IEnumerable<Evidence> Evidence =>
+        Endpoint.Evidence.Reverse().OrderByDescending(hop => hop.Layer == EvidenceLayer.Config);
+}
+
+/// <summary>Derives the facts that a baseline keeps from the graph of a deployment target.</summary>
+internal sealed class TargetState
+{
+    private const int OperatorTier = 3;
+
+    private readonly Dictionary<string, Component> _components;
+    private readonly ILookup<string, Dependency> _dependencies;
+    private readonly HashSet<string> _required;
+    private readonly HashSet<string> _possiblyRequired;
+    private readonly HashSet<string> _reached;
+    private readonly HashSet<string> _reachedFromOutside;
+    private readonly HashSet<string> _public;
+    private readonly HashSet<string> _entryPoints;
+    private readonly HashSet<string> _unreached;
+    private readonly ILookup<string, string> _callees;
+    private readonly ILookup<string, Dependency> _calls;
+    private readonly Dictionary<string, ComponentState> _states;
+
+    public TargetState(DeploymentTarget target)
+    {
+        Target = target;
+        Services = new ServiceMap(target);
+        _components = target.Components.DistinctBy(c => c.Id).ToDictionary(c => c.Id, StringComparer.Ordinal);
+        _dependencies = target.Dependencies.ToLookup(d => d.From, StringComparer.Ordinal);
+
+        EntryPoint[] critical = [.. target.EntryPoints.Where(e => e.Tier < OperatorTier)];
+        _required = Follow(critical, d => d.Strength == Strength.Hard);
+        _possiblyRequired = Follow(critical, d => d.Strength != Strength.Soft);
+        _reached = Follow(target.EntryPoints, _ => true);
+        _reachedFromOutside = Follow(target.EntryPoints.Where(e => IsExposed(e) || e.Kind == EntryPointKind.Declared), _ => true);
+        _public = Follow(critical.Where(IsExposed), d => IsProxy(d.From));
+        _entryPoints = [.. critical.Select(e => Services.GetOwnerId(Services.GetBackendId(e)))];
+        _unreached = [.. target.Unreached];
+        var calls = target
+            .Dependencies.SelectMany(
+                d => d.Targets,
+                (d, id) => (From: Services.GetOwnerId(d.From), To: Services.GetOwnerId(id), Dependency: d)
+            )
+            .Where(call => call.From != call.To)
+            .ToArray();
+        _callees = calls.ToLookup(call => call.From, call => call.To, StringComparer.Ordinal);
+        _calls = calls.ToLookup(call => call.To, call => call.Dependency, StringComparer.Ordinal);
+
+        Components =
+        [
+            .. target.Components.Where(c => c.CanFail || IsSharedName(c)).Select(c => new ComponentState(this, c, Describe(c))),
+        ];
+        _states = Components.DistinctBy(c => c.Facts.Id).ToDictionary(c => c.Facts.Id, StringComparer.Ordinal);
+        Unresolved = [.. target.Unlinked.Where(u => !u.IsProject).Select(u => new AddressState(this, u, Describe(u)))];
+    }
+
+    public DeploymentTarget Target { get; }
+
+    public ServiceMap Services { get; }
+
+    public ImmutableArray<ComponentState> Components { get; }
+
+    public ImmutableArray<AddressState> Unresolved { get; }
+
+    /// <summary>Returns the component with the id, or the program or proxy of a route; null if there is none.</summary>
+    public ComponentState? Find(string id) => _states.GetValueOrDefault(Services.GetOwnerId(id));
+
+    /// <summary>Returns the dependencies of other components on the given one and on its routes.</summary>
+    public IEnumerable<Dependency> GetCalls(string id) => _calls[id];
+
+    /// <summary>Returns true if any chain of dependencies leads to the component from an exposed or declared entry point.</summary>
+    public bool IsReachedFromOutside(string id) => _reachedFromOutside.Contains(id);
+
+    /// <summary>Returns how much the entry points depend on the component, or on the program or proxy of a route.</summary>
+    public ComponentUsage GetUsage(string id)
+    {
+        id = Services.GetOwnerId(id);
+        if (_required.Contains(id))
+        {
+            return ComponentUsage.Required;
+        }
+
+        var isCloudResource = _components.GetValueOrDefault(id)?.Cloud is not null;
+        var hasUnknownCallers = _unreached.Contains(id) || (isCloudResource && !_reached.Contains(id));
+        return _possiblyRequired.Contains(id) || hasUnknownCallers ? ComponentUsage.Unknown : ComponentUsage.Optional;
+    }
+
+    private static bool IsExposed(EntryPoint entryPoint) => entryPoint.Kind <= EntryPointKind.PublishedPort;
+
+    /// <summary>Returns true for a Service or a cluster that stands for several workloads.</summary>
+    private static bool IsSharedName(Component component) =>
+        component is { PartOf: null, ServedBy: null, Projects.IsEmpty: true }
+        && !component.Id.Contains('#', StringComparison.Ordinal);
+
+    private static IEnumerable<FailureClass> GetSurvivedFailures(Component component)
+    {
+        var redundancy = Redundancy.OfComponent(component with { Capacity = null }, Reading.Unfavourable, Mode.Write);
+        if (!component.CanFail || redundancy.Threshold < 2 || redundancy.PrimaryDecides)
+        {
+            yield break;
+        }
+
+        yield return FailureClass.Instance;
+        foreach (var (kind, failure) in new[] { (DomainKind.Host, FailureClass.Host), (DomainKind.Zone, FailureClass.Zone) })
+        {
+            if (component.Placements.Any(p => p.Kind == kind && GetMostTogether(p) < redundancy.Threshold))
+            {
+                yield return failure;
+            }
+        }
+    }
+
+    private static int? GetMostTogether(Placement placement) =>
+        placement.Shares.IsEmpty ? placement.Together.Max : placement.Shares.Max(s => s.Instances);
+
+    private bool IsProxy(string id) =>
+        _components.GetValueOrDefault(Services.GetOwnerId(id))?.Kind
+            is ComponentKind.Route
+                or ComponentKind.Gateway
+                or ComponentKind.LoadBalancer
+        || _components.GetValueOrDefault(id)?.ServedBy is not null;
+
+    /// <summary>Returns the ids of the components that the entry points reach. A route counts as its program or proxy.</summary>
+    private HashSet<string> Follow(IEnumerable<EntryPoint> entryPoints, Func<Dependency, bool> isFollowed)
+    {
+        HashSet<string> reached = [.. entryPoints.Select(e => e.ComponentId)];
+        var pending = new Stack<string>(reached);
+        while (pending.TryPop(out var id))
+        {
+            foreach (var next in _dependencies[id].Where(isFollowed).SelectMany(d => d.Targets).Where(reached.Add))
+            {
+                pending.Push(next);
+            }
+        }
+
+        return [.. reached.Select(Services.GetOwnerId)];
+    }
+
+    private KnownComponent Describe(Component component)
+    {
+        var objects = component.RequiredObjects ?? [];
+        return new KnownComponent
+        {
+            TargetId = Target.Id,
+            Id = component.Id,
+            Name = component.Name,
+            Aliases = component.Aliases,
+            Kind = component.Kind,
+            Projects = component.Projects,
+            IsDeployed = component.Projects.IsEmpty || component.Evidence.Any(e => e.Layer != EvidenceLayer.Code),
+            Usage = GetUsage(component.Id),
+            IsPublic = _public.Contains(component.Id),
+            IsEntryPoint = _entryPoints.Contains(component.Id),
+            Instances = component.Instances.Min,
+            IsRedundancyKnown = DecidingValues.Of([component], []).All(missing => missing is null),
+            Survives = [.. GetSurvivedFailures(component)],
+            Dependencies = _callees[component.Id].Distinct().Count(),
+            DeclaredObjects = objects.Where(o => o.IsDeclared).DistinctBy(o => o.Name).Count(),
+            MissingObjects = [.. objects.Select(o => o.DescribeMissing()).OfType<string>()],
+        };
+    }
+
+    private KnownAddress Describe(UnlinkedEndpoint endpoint)
+    {
+        var isRequired = !endpoint.IsSoft || endpoint.GetUses().Any(use => use.Strength != Strength.Soft);
+        return new(
+            Services.GetName(endpoint.From),
+            endpoint.Text,
+            endpoint.Technology,
+            isRequired && GetUsage(endpoint.From) != ComponentUsage.Optional
+        );
+    }
+}

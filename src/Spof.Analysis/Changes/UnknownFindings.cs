@@ -1,0 +1,175 @@
+namespace Spof.Analysis.Changes;
+
+/// <summary>SPOF7071: a change makes a fact unknown that decides the result.</summary>
+/// <param name="diff">The result and its baseline.</param>
+/// <param name="outages">The outages that were already reported.</param>
+internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
+{
+    public IEnumerable<ChangeFinding> FindAll(IEnumerable<FindingChange> changes) =>
+        [
+            .. FindRedundancy(),
+            .. diff.Components.SelectMany(FindMissingObjects),
+            .. diff.Components.Select(FindUnmatchedProject).OfType<ChangeFinding>(),
+            .. FindAddresses(),
+            .. changes.Select(FindUncertainty).OfType<ChangeFinding>(),
+        ];
+
+    /// <summary>Removes one item of <paramref name="added"/> for each removed item with the same key. Such a pair is a renaming.</summary>
+    private static List<T> RemoveRenamed<T, TEarlier, TKey>(
+        IEnumerable<T> added,
+        List<TEarlier> removed,
+        Func<T, TEarlier> getFacts,
+        Func<TEarlier, TKey> getKey
+    )
+        where TKey : notnull
+    {
+        var available = removed.GroupBy(getKey).ToDictionary(same => same.Key, same => new Queue<TEarlier>(same));
+        List<T> rest = [.. added.Where(item => available.GetValueOrDefault(getKey(getFacts(item)))?.TryDequeue(out _) != true)];
+        removed.Clear();
+        removed.AddRange(available.Values.SelectMany(same => same));
+        return rest;
+    }
+
+    /// <summary>A single point of failure that becomes only possible would otherwise count as an improvement.</summary>
+    private static ChangeFinding? FindUncertainty(FindingChange change)
+    {
+        if (
+            change
+            is not {
+                Kind: ChangeKind.Uncertain,
+                Level: >= FindingLevel.Warning,
+                Now: { Class: <= FailureClass.ThirdParty } finding
+            }
+        )
+        {
+            return null;
+        }
+
+        var reason = finding.Unknowns is [var unknown, ..] ? $": {unknown.Reason}" : "";
+        var problem = $"'{finding.NodeName}' was a single point of failure, and whether it still is one is unknown{reason}.";
+        ImmutableArray<Evidence> chain = finding.Place is { } place ? [place, .. finding.Chain.Remove(place)] : [];
+        return new(ChangeRules.NewUnknown, finding.NodeId, finding.NodeName, problem, finding.Fix, chain)
+        {
+            TargetId = finding.TargetId,
+        };
+    }
+
+    private IEnumerable<ChangeFinding> FindRedundancy()
+    {
+        var added = diff
+            .Components.Where(c => c.Facts is { IsRedundancyKnown: false, Usage: not ComponentUsage.Optional })
+            .ToLookup(c => diff.FindEarlier(c) is null);
+        List<KnownComponent> removed = [.. diff.Before.Components.Where(c => !c.IsRedundancyKnown && !diff.FindCurrent(c).Any())];
+        var existing = added[false].Where(c => diff.FindEarlier(c) is { IsRedundancyKnown: true } || IsNewlyRequired(c));
+        foreach (
+            var component in existing.Concat(
+                RemoveRenamed(added[true].Where(IsNewlyRequired), removed, c => c.Facts, c => c.Kind)
+            )
+        )
+        {
+            var unknown = DecidingValues.Of([component.Component], []).OfType<Unknown>().First();
+            var reason = component.Component.Instances is { Min: null, Reason: { } known } ? known : unknown.Reason;
+            var problem = $"{Phrases.Capitalize(unknown.What)} is unknown: {reason}.";
+            var fix =
+                $"Set it in the manifest, or under 'nodes' in spof.yml. The entry starts with match: '{component.Facts.Id}'.";
+            yield return ChangeFinding.Create(ChangeRules.NewUnknown, component, problem, fix, component.Component.Evidence);
+        }
+
+        bool IsNewlyRequired(ComponentState component) =>
+            component.Facts.Usage == ComponentUsage.Required && diff.FindEarlier(component)?.Usage != ComponentUsage.Required;
+    }
+
+    /// <summary>A new reference to an undeclared Secret is common. It counts only if a declared object has gone in exchange.</summary>
+    private IEnumerable<ChangeFinding> FindMissingObjects(ComponentState current)
+    {
+        if (
+            current.Facts.Usage == ComponentUsage.Optional
+            || diff.FindEarlier(current) is not { } earlier
+            || earlier.DeclaredObjects <= current.Facts.DeclaredObjects
+        )
+        {
+            yield break;
+        }
+
+        foreach (
+            var required in (current.Component.RequiredObjects ?? []).Where(o =>
+                !o.IsDeclared && !earlier.MissingObjects.Contains(o.Name)
+            )
+        )
+        {
+            const string Fix = "Declare it, or accept the change if it is created elsewhere.";
+            var problem =
+                $"'{current.Facts.Name}' cannot start without {required.Name}, which the scanned files no longer declare.";
+            Evidence[] chain = [ChangeFinding.CreateEvidence(required.At, required.Name)];
+            yield return ChangeFinding.Create(ChangeRules.NewUnknown, current, problem, Fix, chain) with
+            {
+                Subject = required.Name,
+            };
+        }
+    }
+
+    private ChangeFinding? FindUnmatchedProject(ComponentState current)
+    {
+        if (
+            current.Facts is not { Projects.IsEmpty: true, Usage: not ComponentUsage.Optional }
+            || diff.FindEarlier(current) is not { IsDeployed: true, Projects: [var id, ..] }
+            || diff.System.Projects.FirstOrDefault(p => p.Id == id) is not { } project
+        )
+        {
+            return null;
+        }
+
+        var problem =
+            $"'{current.Facts.Name}' no longer matches the project {project.AssemblyName}, so its dependencies are unknown.";
+        return ChangeFinding.Create(
+            ChangeRules.NewUnknown,
+            current,
+            problem,
+            "Check its image and its Dockerfile.",
+            current.Component.Evidence
+        ) with
+        {
+            Subject = id,
+        };
+    }
+
+    private IEnumerable<ChangeFinding> FindAddresses()
+    {
+        var current = diff.Targets.SelectMany(t => t.Unresolved).Select(a => a.Facts);
+        List<KnownAddress> removed = [.. diff.Before.Unresolved.Where(a => a.IsRequired).Except(current)];
+        var added = diff.NewAddresses.Where(a => a.Facts.IsRequired && !outages.IsReported(a));
+        added = RemoveRenamed(added, removed, a => a.Facts, a => (a.Text, a.Technology));
+        added = RemoveRenamed(added, removed, a => a.Facts, a => (a.Caller, a.Technology));
+        foreach (var address in added.Where(IsCall))
+        {
+            var (caller, endpoint) = (address.Target.Services.GetOwnerId(address.Endpoint.From), address.Endpoint);
+            var problem =
+                $"'{address.Facts.Caller}' may require '{endpoint.Describe()}', whose address is unresolved: {endpoint.Reason}.";
+            var fix =
+                $"Set the address, or add a link in spof.yml. The entry is links: [{{ from: '{endpoint.From}', to: 'host:NAME' }}].";
+            yield return new(ChangeRules.NewUnknown, caller, address.Facts.Caller, problem, fix, [.. address.Evidence])
+            {
+                TargetId = address.Target.Target.Id,
+                Subject = $"{endpoint.Text}/{endpoint.Technology}",
+            };
+        }
+    }
+
+    /// <summary>A variable with an unknown value need not be called. It counts only if it replaces a known dependency.</summary>
+    private bool IsCall(AddressState address)
+    {
+        if (address.Target.Find(address.Endpoint.From) is not { } caller)
+        {
+            return true;
+        }
+
+        var earlier = diff.FindEarlier(caller);
+        if (earlier is { IsDeployed: true } && !caller.Facts.IsDeployed)
+        {
+            // The caller has lost its whole configuration, which is reported as an outage.
+            return false;
+        }
+
+        return address.Facts.Technology is not null || caller.Facts.Dependencies < earlier?.Dependencies;
+    }
+}

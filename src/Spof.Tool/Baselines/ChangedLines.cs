@@ -1,0 +1,117 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Spof.Files;
+using Spof.Tool.Scanning;
+
+namespace Spof.Tool.Baselines;
+
+/// <summary>
+/// Finds the lines of the working tree that differ from a commit. A Git host shows an annotation in a pull request only beside
+/// such a line.
+/// </summary>
+/// <param name="request">The scan of the working tree.</param>
+/// <param name="commit">The hash of the commit.</param>
+internal sealed partial class ChangedLines(ScanRequest request, string commit)
+{
+    /// <summary>The largest distance, in lines, between a change and the evidence that it belongs to.</summary>
+    private const int MaxDistance = 15;
+
+    /// <summary>Each file takes two Git processes. Hosts show far fewer annotations than this many files have.</summary>
+    private const int MaxFiles = 200;
+
+    private readonly Dictionary<string, (int First, int Last)[]> _hunks = new(StringComparer.Ordinal);
+
+    /// <summary>Moves each new or worse error or warning to the changed line nearest to its evidence, if there is one.</summary>
+    public Assessment MoveFindings(Assessment compared)
+    {
+        var calls = compared
+            .System.JudgedTargets.SelectMany(t => t.Dependencies, (target, dependency) => (target.Id, dependency))
+            .SelectMany(call => call.dependency.Targets, (call, called) => (Key: ((string?)call.Id, called), call.dependency))
+            .ToLookup(call => call.Key, call => call.dependency);
+        var moved = compared
+            .Changes!.Notable.Where(c => c.Kind <= ChangeKind.Worse)
+            .Select(c => c.Now!)
+            .DistinctBy(f => f.Fingerprint)
+            .ToDictionary(
+                f => f.Fingerprint,
+                f => FindChangedLine(f.Chain.Prepend(f.Place)) ?? FindChangedLine(GetCallEvidence(f)),
+                StringComparer.Ordinal
+            );
+        return compared with
+        {
+            Findings = [.. compared.Findings.Select(Move)],
+            Changes = compared.Changes with
+            {
+                Findings = [.. compared.Changes.Findings.Select(c => c with { Now = c.Now is null ? null : Move(c.Now) })],
+            },
+        };
+
+        // The chain of a finding has one caller, but the change may have added another one.
+        IEnumerable<Evidence> GetCallEvidence(Finding finding) =>
+            calls[(finding.TargetId, finding.NodeId)].SelectMany(d => d.Evidence);
+
+        Finding Move(Finding finding) =>
+            moved.GetValueOrDefault(finding.Fingerprint) is { } line ? finding with { ChangedLine = line } : finding;
+    }
+
+    [GeneratedRegex(@"^@@ \S+ \+(?<first>\d+)(,(?<count>\d+))? @@", RegexOptions.Multiline)]
+    private static partial Regex HunkHeader { get; }
+
+    /// <summary>A hunk that only deletes lines counts as the line before them.</summary>
+    private static (int First, int Last) ParseHunk(Match header)
+    {
+        var first = Math.Max(1, int.Parse(header.Groups["first"].Value, CultureInfo.InvariantCulture));
+        var count = header.Groups["count"].Success ? int.Parse(header.Groups["count"].Value, CultureInfo.InvariantCulture) : 1;
+        return (first, first + Math.Max(count, 1) - 1);
+    }
+
+    /// <summary>Compares copies outside the repository, so that none of its filters or diff drivers runs.</summary>
+    private static string CompareTexts(string before, string now)
+    {
+        using var folder = new ScratchFolder("spof-diff-");
+        File.WriteAllText(Path.Join(folder.Path, "before"), before.ReplaceLineEndings("\n"));
+        File.WriteAllText(Path.Join(folder.Path, "now"), now.ReplaceLineEndings("\n"));
+        using var git = Git.Start(
+            folder.Path,
+            "diff",
+            "--no-index",
+            "--no-ext-diff",
+            "--no-textconv",
+            "--no-color",
+            "--unified=0",
+            "--inter-hunk-context=0",
+            "before",
+            "now"
+        );
+        return git.StandardOutput.ReadToEnd();
+    }
+
+    private Evidence? FindChangedLine(IEnumerable<Evidence?> evidence)
+    {
+        var candidates =
+            from hop in evidence.OfType<Evidence>()
+            from hunk in GetHunks(hop.At.Path)
+            let line = Math.Clamp(hop.At.Line, hunk.First, hunk.Last)
+            let distance = Math.Abs(line - hop.At.Line)
+            where distance <= MaxDistance
+            orderby distance
+            select distance == 0 ? hop : new Evidence(hop.Layer, new SourcePosition(hop.At.Path, line), "");
+        return candidates.FirstOrDefault();
+    }
+
+    private (int First, int Last)[] GetHunks(string path)
+    {
+        if (_hunks.TryGetValue(path, out var hunks) || _hunks.Count >= MaxFiles)
+        {
+            return hunks ?? [];
+        }
+
+        if (request.ReadFile(path) is not { } now)
+        {
+            return _hunks[path] = [];
+        }
+
+        var before = Git.Ask(request.Folder, "cat-file", "blob", $"{commit}:./{path}") ?? "";
+        return _hunks[path] = before == now ? [] : [.. HunkHeader.Matches(CompareTexts(before, now)).Select(ParseHunk)];
+    }
+}

@@ -1,0 +1,81 @@
+using Spof.Analysis;
+using Spof.Analysis.Changes;
+using Spof.Tool.Scanning;
+
+namespace Spof.Tool.Baselines;
+
+/// <summary>The state before a change, from a file or a commit.</summary>
+/// <param name="Baseline">Its findings and components.</param>
+/// <param name="Commit">The hash of the commit; null for a file.</param>
+/// <param name="Settings">The settings that the commit was scanned with; null for a file.</param>
+internal sealed record EarlierVersion(Baseline Baseline, string? Commit = null, SpofSettings? Settings = null)
+{
+    /// <summary>
+    /// Compares the working tree with this version. For a commit, it also finds what a change of <c>spof.yml</c> hides, and moves
+    /// each new finding to the changed line.
+    /// </summary>
+    /// <param name="now">The result of <paramref name="request"/>.</param>
+    /// <param name="request">The scan of the working tree.</param>
+    /// <param name="cancellationToken">Cancels the additional scan.</param>
+    public async Task<Assessment> CompareAsync(Assessment now, ScanRequest request, CancellationToken cancellationToken)
+    {
+        var compared = Compare(now, request);
+        if (Settings is not null && Settings.Hash != request.Settings.Hash)
+        {
+            compared = await AddEffectsOfSettingsAsync(compared, request, Settings, cancellationToken);
+        }
+
+        return Commit is null ? compared : new ChangedLines(request, Commit).MoveFindings(compared);
+    }
+
+    private static IEnumerable<string> DescribeRelaxed(SpofSettings before, SpofSettings now)
+    {
+        var (earlierLevel, level) = (before.FailOn ?? FindingLevel.Error, now.FailOn ?? FindingLevel.Error);
+        if (earlierLevel != FindingLevel.None && (level == FindingLevel.None || level > earlierLevel))
+        {
+            yield return $"gate.failOn from {earlierLevel.ToString().ToLowerInvariant()} to {level.ToString().ToLowerInvariant()}";
+        }
+
+        if (now.LeastCoverage < before.LeastCoverage)
+        {
+            yield return $"gate.coverage from {before.LeastCoverage:0.#} to {now.LeastCoverage:0.#}";
+        }
+
+        if (before.BudgetGate && !now.BudgetGate)
+        {
+            yield return "gate.budget is turned off";
+        }
+    }
+
+    private Assessment Compare(Assessment now, ScanRequest request) =>
+        Comparison.Compare(now, Baseline, added =>
+            SystemAnalyzer.JudgeBySettings(added, request.Settings, request.Risks, request.Today)
+        );
+
+    /// <summary>Scans the working tree again with the earlier settings. What only this scan finds is hidden by the new ones.</summary>
+    private async Task<Assessment> AddEffectsOfSettingsAsync(
+        Assessment compared,
+        ScanRequest request,
+        SpofSettings earlier,
+        CancellationToken cancellationToken
+    )
+    {
+        List<string> relaxed = [.. DescribeRelaxed(earlier, request.Settings)];
+        try
+        {
+            var control = request with { Settings = earlier };
+            compared = Comparison.AddHidden(compared, Compare(await Scan.RunAsync(control, null, cancellationToken), control));
+        }
+        catch (Exception problem) when (problem is UserError or SettingsException)
+        {
+            relaxed.Add(
+                $"the earlier settings no longer apply, so their findings may be hidden ({problem.Message.TrimEnd('.')})"
+            );
+        }
+
+        return compared with
+        {
+            Changes = compared.Changes! with { RelaxedSettings = [.. relaxed] },
+        };
+    }
+}

@@ -1,0 +1,352 @@
+using System.Text.Json;
+using Spof.Tool.Tests.Commands;
+
+namespace Spof.Tool.Tests.Changes;
+
+/// <summary>The gate fails for a change that breaks the system, makes it unknown or removes redundancy, and passes harmless ones.</summary>
+public sealed class ChangeGateTests : IDisposable
+{
+    private const string AntiAffinity = """
+        affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: web } } }] } }
+        """;
+
+    private const string Ingress = """
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata: { name: shop }
+        spec:
+          rules:
+            - http:
+                paths:
+                  - { path: /, pathType: Prefix, backend: { service: { name: web, port: { number: 80 } } } }
+                  - { path: /blog, pathType: Prefix, backend: { service: { name: blog, port: { number: 80 } } } }
+        """;
+
+    private const string BlogRoute =
+        "- { path: /blog, pathType: Prefix, backend: { service: { name: blog, port: { number: 80 } } } }";
+
+    private const string Database = """
+        apiVersion: postgresql.cnpg.io/v1
+        kind: Cluster
+        metadata: { name: orders-db }
+        spec: { instances: 3 }
+        """;
+
+    private const string Secrets = """
+        apiVersion: v1
+        kind: Secret
+        metadata: { name: keys }
+        stringData: { signing: not-a-real-key }
+        """;
+
+    private const string Variables = """
+        { name: DB, value: "postgres://orders-db-rw/orders" }, { name: KEY, valueFrom: { secretKeyRef: { name: keys, key: signing } } }
+        """;
+
+    private readonly Shop _shop = new();
+
+    public ChangeGateTests()
+    {
+        File.Delete(_shop.Path("deploy/app.yaml"));
+        _shop.Write("deploy/web.yaml", CreateDeployment("web", Variables, AntiAffinity));
+        _shop.Write("deploy/web-service.yaml", CreateService("web"));
+        _shop.Write("deploy/blog.yaml", CreateDeployment("blog"));
+        _shop.Write("deploy/blog-service.yaml", CreateService("blog"));
+        _shop.Write("deploy/ingress.yaml", Ingress);
+        _shop.Write("deploy/database.yaml", Database);
+        _shop.Write("deploy/secrets.yaml", Secrets);
+    }
+
+    public void Dispose() => _shop.Dispose();
+
+    [Theory]
+    [InlineData("web.yaml", "replicas: 2", "replicas: 0", "'web' has 0 replicas")]
+    [InlineData(
+        "database.yaml",
+        "orders-db }",
+        "orders-db, annotations: { cnpg.io/hibernation: 'on' } }",
+        "'orders-db' is stopped by"
+    )]
+    [InlineData("database.yaml", Database, "", "'orders-db' was removed, but 'web' still depends on it")]
+    [InlineData("web-service.yaml", "app: web", "app: wbe", "'web' no longer receives requests")]
+    [InlineData("web.yaml", "orders-db-rw", "order-db-rw", "'web' calls 'order-db-rw', which does not exist")]
+    [InlineData("ingress.yaml", BlogRoute, "", "'blog' was public, and no route leads to it now")]
+    [InlineData("secrets.yaml", "signing:", "token:", "'web' cannot start: Secret keys has no key 'signing'")]
+    public async Task An_outage_is_an_error_and_resolves_nothing(string file, string before, string after, string message)
+    {
+        var findings = await ChangeAsync(1, () => Replace(file, before, after));
+
+        Assert.StartsWith($"new error SPOF7070 {message}", Assert.Single(findings), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("web.yaml", "replicas: 2", "replicas: ${COUNT}", "The replica count of 'web' is unknown")]
+    [InlineData("web.yaml", "orders-db-rw", "10.1.2.3", "The replica count of '10.1.2.3' is unknown")]
+    [InlineData("web.yaml", "orders-db-rw", "elsewhere", "'web' may require 'elsewhere'")]
+    [InlineData("secrets.yaml", Secrets, "", "'web' cannot start without Secret keys")]
+    [InlineData("database.yaml", "postgresql.cnpg.io/v1", "databases.example.com/v1", "The state of 'orders-db' is now unknown")]
+    public async Task A_fact_that_becomes_unknown_is_inconclusive(string file, string before, string after, string message)
+    {
+        var findings = await ChangeAsync(4, () => Replace(file, before, after));
+
+        Assert.StartsWith($"new warning SPOF7071 {message}", Assert.Single(findings), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("web.yaml", AntiAffinity, "nodeName: worker-1", "'web' is no longer guaranteed to survive the failure of a host")]
+    [InlineData("web.yaml", AntiAffinity, "", "'web' is no longer guaranteed to survive the failure of a host")]
+    [InlineData("web.yaml", "podAntiAffinity", "podAffinity", "'web' is no longer guaranteed to survive the failure of a host")]
+    [InlineData("database.yaml", "instances: 3", "instances: 1", "'orders-db' no longer survives the failure of an instance")]
+    public async Task Lost_redundancy_fails_the_default_gate(string file, string before, string after, string message)
+    {
+        var findings = await ChangeAsync(1, () => Replace(file, before, after));
+
+        Assert.StartsWith($"new error SPOF7072 {message}", findings[0], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("database.yaml", "instances: 3", "instances: 2")]
+    [InlineData("web.yaml", "replicas: 2", "replicas: 4")]
+    [InlineData("web.yaml", "Deployment\nmetadata: { name: web }", "StatefulSet\nmetadata: { name: storefront }")]
+    [InlineData("blog.yaml", "env: []", "env: [{ name: FEED_URL, valueFrom: { secretKeyRef: { name: from-vault, key: url } } }]")]
+    [InlineData(
+        "blog.yaml",
+        "env: []",
+        "env: [{ name: KEY, valueFrom: { secretKeyRef: { name: keys, key: other, optional: true } } }]"
+    )]
+    [InlineData("database.yaml", "orders-db }", "orders-db, annotations: { cnpg.io/hibernation: 'off' } }")]
+    public async Task A_harmless_change_passes(string file, string before, string after) =>
+        Assert.Empty(await ChangeAsync(0, () => Replace(file, before, after)));
+
+    [Fact]
+    public async Task A_service_that_is_removed_with_its_route_passes()
+    {
+        var findings = await ChangeAsync(0, () =>
+        {
+            Delete("blog.yaml", "blog-service.yaml");
+            Replace("ingress.yaml", BlogRoute, "");
+        });
+
+        Assert.Empty(findings);
+    }
+
+    [Fact]
+    public async Task An_unresolved_address_that_is_only_renamed_passes()
+    {
+        Replace(
+            "ingress.yaml",
+            BlogRoute,
+            BlogRoute + "\n          " + BlogRoute.Replace("blog", "wiki", StringComparison.Ordinal)
+        );
+
+        Assert.Empty(await ChangeAsync(0, () => Replace("ingress.yaml", "name: wiki", "name: knowledge")));
+    }
+
+    [Fact]
+    public async Task Deleting_the_production_manifests_fails_even_if_another_deployment_remains()
+    {
+        _shop.Write("compose.yaml", "services: { web: { image: shop/web, ports: ['80'], deploy: { replicas: 2 } } }");
+
+        var findings = await ChangeAsync(1, () => Directory.Delete(_shop.Path("deploy"), recursive: true));
+
+        Assert.StartsWith("new error SPOF7070 The deployment 'k8s' was removed", findings[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_second_replica_of_a_stock_database_is_an_error_and_no_fix()
+    {
+        _shop.Write("deploy/database.yaml", CreateDeployment("orders-db-rw") + "\n---\n" + CreateService("orders-db-rw"));
+        Replace("database.yaml", "shop/orders-db-rw", "postgres:17");
+        Replace("database.yaml", "replicas: 2", "replicas: 1");
+
+        var findings = await ChangeAsync(1, () => Replace("database.yaml", "replicas: 1", "replicas: 2"));
+
+        Assert.StartsWith(
+            "new error SPOF7013 'orders-db-rw' runs 2 instances that do not replicate",
+            Assert.Single(findings),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task A_single_pooler_in_front_of_a_replicated_database_is_a_single_point_of_failure()
+    {
+        var findings = await ChangeAsync(0, () =>
+        {
+            _shop.Write(
+                "deploy/pooler.yaml",
+                "{ apiVersion: postgresql.cnpg.io/v1, kind: Pooler, metadata: { name: pool }, spec: { cluster: { name: orders-db } } }"
+            );
+            Replace("web.yaml", "orders-db-rw", "pool");
+        });
+
+        Assert.StartsWith("new warning SPOF7001 'pool' runs 1 instance", Assert.Single(findings), StringComparison.Ordinal);
+        Assert.Matches(@"down\s+web", (await _shop.AskAsync("fail", "orders-db")).Out);
+    }
+
+    [Fact]
+    public async Task An_outage_is_certain_even_if_coverage_is_too_low()
+    {
+        _shop.Write("spof.yml", "gate: { coverage: 100 }");
+
+        await ChangeAsync(1, () => Delete("database.yaml"));
+    }
+
+    [Fact]
+    public async Task An_accepted_outage_passes_and_is_in_the_comment()
+    {
+        await Programs.CommitAsync(_shop.Folder);
+        Replace("blog.yaml", "replicas: 2", "replicas: 0");
+        var result = _shop.Path("spof.json");
+        await _shop.ScanAsync("--since", "HEAD", "-o", result);
+
+        var accepted = await _shop.AskAsync(
+            "risk",
+            "accept",
+            "blog",
+            "--from",
+            result,
+            "--owner",
+            "me",
+            "--reason",
+            "retired",
+            "--until",
+            "30d"
+        );
+        var (code, comment, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "comment");
+
+        Assert.True(accepted.Code == 0, accepted.Error);
+        Assert.Equal(0, code);
+        Assert.Contains("| accepted error | **blog** |", comment, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("nodes: [{ match: blog, replicas: 2 }]", "hides error SPOF7001")]
+    [InlineData("rules: { 'SPOF7*': { level: none } }", "hides error SPOF7001")]
+    [InlineData("gate: { failOn: none }", "gate.failOn from error to none")]
+    public async Task A_change_of_the_settings_that_hides_a_finding_is_in_the_comment(string settings, string expected)
+    {
+        await Programs.CommitAsync(_shop.Folder);
+        Replace("blog.yaml", "replicas: 2", "replicas: 1");
+        _shop.Write("spof.yml", settings);
+
+        var (code, comment, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "comment", "--comment-when", "worse");
+
+        Assert.Equal(0, code);
+        Assert.Contains(expected, comment.Replace("\\", "", StringComparison.Ordinal), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_change_of_the_settings_that_hides_nothing_has_no_comment()
+    {
+        await Programs.CommitAsync(_shop.Folder);
+        _shop.Write("spof.yml", "system: store\ngate: { failOn: warning }");
+
+        var (code, comment, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "comment");
+
+        Assert.Equal((0, ""), (code, comment));
+    }
+
+    [Fact]
+    public async Task The_annotation_is_on_the_changed_line_of_the_values_file()
+    {
+        Delete("blog.yaml");
+        _shop.Write("deploy/chart/Chart.yaml", "{ apiVersion: v2, name: blog, version: 1.0.0 }");
+        _shop.Write("deploy/chart/values.yaml", "title: Blog\nreplicas: 2\n");
+        _shop.Write(
+            "deploy/chart/templates/blog.yaml",
+            CreateDeployment("blog").Replace("replicas: 2", "replicas: {{ .Values.replicas }}", StringComparison.Ordinal)
+        );
+        await Programs.CommitAsync(_shop.Folder);
+        Replace("chart/values.yaml", "replicas: 2", "replicas: 0");
+
+        var (_, annotations, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "github");
+
+        Assert.StartsWith("::error file=deploy/chart/values.yaml,line=2,", annotations, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_annotation_of_a_known_component_moves_to_the_line_that_makes_it_worse()
+    {
+        Replace("database.yaml", "instances: 3", "instances: 1");
+        await Programs.CommitAsync(_shop.Folder);
+        Replace("blog.yaml", "env: []", "env: [{ name: DB, value: 'postgres://orders-db-rw/blog' }]");
+
+        var (_, annotations, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "github");
+
+        Assert.StartsWith("::warning file=deploy/blog.yaml,line=11,", annotations, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_baseline_of_the_first_version_is_rejected()
+    {
+        _shop.Write(".spof/baseline.json", """{ "baselineVersion": 1, "findings": [], "entryPoints": [], "broken": [] }""");
+
+        var (code, _, error) = await _shop.ScanAsync("--new-only");
+
+        Assert.Equal(2, code);
+        Assert.Contains("Run 'spof baseline create' again", error, StringComparison.Ordinal);
+    }
+
+    private static string CreateDeployment(string name, string variables = "", string placement = "") =>
+        $$"""
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: {{name}} }
+            spec:
+              replicas: 2
+              selector: { matchLabels: { app: {{name}} } }
+              template:
+                metadata: { labels: { app: {{name}} } }
+                spec:
+                  {{placement}}
+                  containers: [{ name: main, image: "shop/{{name}}", env: [{{variables}}] }]
+            """;
+
+    private static string CreateService(string name) =>
+        $$"""
+            apiVersion: v1
+            kind: Service
+            metadata: { name: {{name}} }
+            spec: { selector: { app: {{name}} }, ports: [{ port: 80 }] }
+            """;
+
+    private void Replace(string file, string before, string after)
+    {
+        var text = File.ReadAllText(_shop.Path($"deploy/{file}"));
+        Assert.Contains(before, text, StringComparison.Ordinal);
+        _shop.Write($"deploy/{file}", text.Replace(before, after, StringComparison.Ordinal));
+    }
+
+    private void Delete(params string[] files) => Array.ForEach(files, file => File.Delete(_shop.Path($"deploy/{file}")));
+
+    /// <summary>Makes a change and checks that a commit and a baseline file give the same exit code and findings.</summary>
+    /// <returns>The changed errors and warnings, as "change severity rule message".</returns>
+    private async Task<string[]> ChangeAsync(int exitCode, Action change)
+    {
+        await _shop.AskAsync("baseline", "create");
+        await Programs.CommitAsync(_shop.Folder);
+        change();
+
+        var results = new List<string[]>();
+        foreach (var baseline in new[] { "HEAD", _shop.Path(".spof/baseline.json") })
+        {
+            var (code, text, error) = await _shop.ScanAsync("--baseline", baseline, "--new-only");
+            Assert.True(code == exitCode, text + error);
+            var changes = JsonElement
+                .Parse((await _shop.AskAsync("diff", baseline, "--format", "json")).Out)
+                .GetProperty("findings");
+            results.Add([
+                .. changes
+                    .EnumerateArray()
+                    .Where(f => f.GetProperty("level").GetString() != "note")
+                    .Select(f =>
+                        $"{f.GetProperty("change")} {f.GetProperty("level")} {f.GetProperty("ruleId")} {f.GetProperty("text")}"
+                    ),
+            ]);
+        }
+
+        Assert.Equal(results[0], results[1]);
+        return results[0];
+    }
+}
