@@ -61,7 +61,7 @@ public sealed class CodeReader
         }
 
         var model = await ReadProjectsAsync(new CodeReading(root, options, progress, cancellationToken), discovery, discovered);
-        if (!model.Gaps.Any(gap => gap.IsInternalError))
+        if (!model.Gaps.Any(gap => gap.IsInternalError || gap.IsOverLimit))
         {
             cache?.Store(model);
         }

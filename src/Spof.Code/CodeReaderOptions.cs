@@ -36,6 +36,9 @@ public sealed record CodeReaderOptions
     /// <summary>Folder in which results are kept for a scan of the same inputs; null keeps none.</summary>
     public string? CacheFolder { get; init; }
 
+    /// <summary>The budget of the scan that this read is part of; null for a budget of its own with the default limit on steps.</summary>
+    public ScanBudget? Budget { get; init; }
+
     /// <summary>Projects read at the same time; 0 for the number of processors.</summary>
     public int MaxParallelism { get; init; }
 

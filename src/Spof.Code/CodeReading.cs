@@ -23,7 +23,9 @@ internal sealed class CodeReading
     private readonly ParallelOptions _parallel;
     private readonly Func<string, bool> _isExcluded;
     private readonly PackageFolders _packages;
+    private readonly ScanBudget _budget;
     private readonly ConcurrentBag<Gap> _gaps = [];
+    private readonly ConcurrentDictionary<string, bool> _stopped = new(ScanRoot.PathComparer);
     private readonly Dictionary<string, ProjectReading> _readings = new(ScanRoot.PathComparer);
 
     public CodeReading(
@@ -36,6 +38,7 @@ internal sealed class CodeReading
         _root = root;
         _options = options;
         _progress = progress;
+        _budget = options.Budget ?? new();
         _packages = new PackageFolders(PackageFolders.FoldersToSearch(options));
         _isExcluded = new PathPatterns(options.Exclude).In(root);
         _parallel = new ParallelOptions
@@ -56,19 +59,20 @@ internal sealed class CodeReading
         MarkServers(order);
         Extract(order);
         RegisteredElsewhere.LeaveOut(order, _readings);
-        UnusedClients.AskOthers(order, _readings, _parallel.CancellationToken);
+        _budget.Run("searching the projects for uses of clients", () =>
+            UnusedClients.AskOthers(order, _readings, _parallel.CancellationToken)
+        );
         Parallel.ForEach(_readings.Values, _parallel, reading =>
-            Guarded(reading.File, "mapping the dependencies of a project", reading.Map)
+            Guarded(reading.File, "mapping the dependencies of a project", _ => reading.Map())
         );
-        Parallel.ForEach(
-            _readings.Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console),
-            _parallel,
-            reading => Guarded(reading.File, "following the entry points of a project", () =>
-                {
-                    reading.Work = WorkOf(reading, order);
-                    reading.LeaveOutIdleClients();
-                })
-        );
+        var programs = _readings
+            .Values.Where(r => r.File.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console)
+            .ToList();
+        Parallel.ForEach(programs, _parallel, reading => Guarded(reading.File, "following the entry points of a project", token =>
+            {
+                reading.Work = WorkOf(reading, order, programs.Count, token);
+                reading.LeaveOutIdleClients();
+            }));
 
         return new CodeModel
         {
@@ -120,8 +124,13 @@ internal sealed class CodeReading
     private async Task<ProjectOrder> OrderAsync(ProjectDiscovery discovery, IReadOnlyList<DiscoveredProject> discovered)
     {
         var files = new ProjectFiles(_root, _isExcluded, _gaps);
-        var projects = files.Read(discovered, _parallel.CancellationToken);
+        var projects = _budget.Run("evaluating the project files", () => files.Read(discovered, _parallel.CancellationToken));
         files.ReportUnlisted(_root.Target(_options.TargetPath), discovery.Unlisted);
+        if (_options.BinaryLog is { } path && new FileInfo(path) is { Exists: true } logFile)
+        {
+            _budget.AddInput(logFile.FullName, logFile.Length);
+        }
+
         var exact = new ExactProjects(_root, _gaps, projects);
         projects =
             _options.BinaryLog is { } log ? exact.FromLog(Path.GetFullPath(log), _parallel.CancellationToken)
@@ -152,14 +161,14 @@ internal sealed class CodeReading
         }
 
         var resolver = new ReferenceResolver(_root, new FrameworkAssemblies(SdkLocation.Folders(), _packages.Paths), _packages);
-        var sources = new SourceSet(_root);
+        var sources = new SourceSet(_root, _budget);
         var analyzerConfigs = new AnalyzerConfigFiles(_root, _isExcluded);
         var catalogues = new CatalogueFiles(_root, _isExcluded);
-        Parallel.ForEach(projects, _parallel, project => Guarded(project, "loading a project", () =>
+        Parallel.ForEach(projects, _parallel, project => Guarded(project, "loading a project", token =>
             {
                 var reading = _readings[project.Path];
                 reading.References = resolver.Resolve(project, order.ClosureOf(project));
-                reading.Sources = sources.Parse(project, _parallel.CancellationToken);
+                reading.Sources = sources.Parse(project, token);
                 reading.AnalyzerConfig = analyzerConfigs.ReadForProject(project);
                 reading.Catalogues = catalogues.ReadForProject(project, reading.References.Packages);
                 reading.Configuration = ConfigurationFiles.Read(
@@ -167,7 +176,7 @@ internal sealed class CodeReading
                     project.Directory,
                     project.AssemblyName,
                     _isExcluded,
-                    AddedConfiguration.In(reading.Sources.Written, _parallel.CancellationToken)
+                    AddedConfiguration.In(reading.Sources.Written, token)
                 );
             }));
     }
@@ -177,7 +186,7 @@ internal sealed class CodeReading
     {
         foreach (var project in projects)
         {
-            Guarded(project, "compiling a project", () =>
+            Guarded(project, "compiling a project", _ =>
                 _readings[project.Path]
                     .Compile(order.ClosureOf(project).Select(p => _readings[p.Path].Compilation).OfType<CSharpCompilation>())
             );
@@ -206,14 +215,14 @@ internal sealed class CodeReading
         var progress = new ProjectProgress(_progress, _readings.Count);
         Parallel.ForEach(_readings.Values, _parallel, reading =>
             progress.Run(_root.Relative(reading.File.Path), () =>
-                Guarded(reading.File, "analyzing the code of a project", () =>
-                    reading.Extract(facts, _options.Environment, users.UsersOfLibrary(reading), _parallel.CancellationToken)
+                Guarded(reading.File, "analyzing the code of a project", token =>
+                    reading.Extract(facts, _options.Environment, users.UsersOfLibrary(reading), token)
                 )
             )
         );
     }
 
-    private ProgramWork WorkOf(ProjectReading program, ProjectOrder order)
+    private ProgramWork WorkOf(ProjectReading program, ProjectOrder order, int programs, CancellationToken cancellationToken)
     {
         if (_options.SkipsEntries)
         {
@@ -224,8 +233,9 @@ internal sealed class CodeReading
         }
 
         var source = ProgramSource.OfParts([program, .. order.ClosureOf(program.File).Select(p => _readings[p.Path])]);
+        var steps = _budget.GetCallGraphSteps(source.Trees.Sum(tree => (long)tree.Length), programs);
         return ProgramWorkCache.FindOrFollow(_options.CacheFolder, program.File.Path, source, () =>
-            ProgramEntries.Follow(source, _parallel.CancellationToken)
+            ProgramEntries.Follow(source, _root.At(program.File.Path), steps, cancellationToken)
         );
     }
 
@@ -252,11 +262,18 @@ internal sealed class CodeReading
         );
 
     /// <summary>One project that cannot be read must not cost the others: whatever went wrong becomes a gap that names it.</summary>
-    private void Guarded(ProjectFile project, string phase, Action read)
+    private void Guarded(ProjectFile project, string phase, Action<CancellationToken> read)
     {
         try
         {
-            read();
+            if (
+                !_stopped.ContainsKey(project.Path)
+                && _budget.RunUnit(_root.At(project.Path), phase, read, _parallel.CancellationToken) is { } gap
+            )
+            {
+                _stopped[project.Path] = true;
+                _gaps.Add(gap);
+            }
         }
         catch (Exception e) when (Reasons.IsCausedByInput(e))
         {

@@ -1,8 +1,8 @@
 namespace Spof.Files;
 
 /// <summary>
-/// Guards the parser of C# and what walks its trees: some of it calls itself for each bracket or prefix operator without watching its stack,
-/// and a process whose stack is full cannot be saved.
+/// Rejects C# with deeply nested brackets or prefix operators before it is parsed, because the parser is slow on it. This check saves time.
+/// The guard against stack overflows is <see cref="LargeStack"/>.
 /// </summary>
 internal static class Nesting
 {

@@ -6,6 +6,8 @@ namespace Spof.Manifests;
 /// <summary>Reads every manifest below a folder.</summary>
 public static class ManifestReader
 {
+    private const int BytesOfFolderEntry = 32;
+
     private static readonly SourcePosition WholeTree = new(".", 1);
 
     /// <summary>
@@ -23,15 +25,29 @@ public static class ManifestReader
         CancellationToken cancellation
     )
     {
+        var budget = options.Budget ?? new();
+        return budget.RunUnits("reading manifests", work => ReadTree(options, formats, new(budget, work, cancellation)));
+    }
+
+    private static ManifestModel ReadTree(
+        ManifestReaderOptions options,
+        IReadOnlyList<IManifestFormat> formats,
+        Values.ManifestBudget budget
+    )
+    {
+        var cancellation = budget.Cancellation;
         if (!Directory.Exists(options.Root))
         {
             throw new DirectoryNotFoundException($"The folder '{options.Root}' does not exist.");
         }
 
         var (paths, gaps, links) = ManifestFiles.List(options, cancellation);
+
+        // Walking a large tree takes time even if few of its files are read.
+        budget.Scan.AddInput(options.Root, (long)BytesOfFolderEntry * paths.Count);
         var systemName = options.SystemName ?? new DirectoryInfo(options.Root).Name;
         var reading = new ManifestReading(
-            new FileSet(options.Root, paths, options.MaxFileSize) { Links = links },
+            new FileSet(options.Root, paths, options.MaxFileSize) { Links = links, Budget = budget },
             options.Environment,
             systemName
         )

@@ -43,6 +43,9 @@ internal sealed class CodeModelCache
         try
         {
             using var stream = CacheEntry.Open(PathOf(_key), _key);
+
+            // The entry replaces the source files, which would have raised the limits for linking and analysis.
+            _options.Budget?.AddInput(PathOf(_key), stream?.Length ?? 0);
             return stream is null ? null : WithConfiguration(CodeModelJson.Read<CodeModel>(stream));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)

@@ -35,6 +35,11 @@ internal static class ProgramWorkCache
         }
 
         var work = follow();
+        if (work.Gaps.Any(gap => gap.IsOverLimit))
+        {
+            return work;
+        }
+
         try
         {
             CacheFolder.Create(cache);

@@ -21,7 +21,16 @@ internal static class ProgramEntries
 
     private static readonly EntryKind[] Kinds = [.. Enum.GetNames<EntryForm>().Select(Enum.Parse<EntryKind>)];
 
-    public static ProgramWork Follow(ProgramSource source, CancellationToken cancellationToken)
+    /// <param name="source">The source code that the program runs.</param>
+    /// <param name="project">The project file of the program.</param>
+    /// <param name="maxSteps">The steps that its call graph may take.</param>
+    /// <param name="cancellationToken">Cancels the work.</param>
+    public static ProgramWork Follow(
+        ProgramSource source,
+        SourcePosition project,
+        long maxSteps,
+        CancellationToken cancellationToken
+    )
     {
         var (trees, dependencies) = (source.Trees, source.Dependencies);
         var code = new ProgramCode(trees, dependencies, cancellationToken);
@@ -46,7 +55,8 @@ internal static class ProgramEntries
                         .Any(n => StartsServer(n) && !StartsOtherProgram(n, source))
                 )
             );
-        var facts = EntryFacts.Extract(code, source.Own);
+        var graph = new WorkGraph(code, maxSteps);
+        var facts = EntryFacts.Extract(code, source.Own, graph);
         ImmutableArray<Gap> gaps =
             serves
             && facts.Select(f => f.Entry).FirstOrDefault(DaprCalls.ListsSubscriptions) is { } page
@@ -69,7 +79,7 @@ internal static class ProgramEntries
         var (messages, hops) = (new MessageFacts(code), new SharedHops(facts.Count));
         return new ProgramWork
         {
-            Gaps = gaps,
+            Gaps = graph.IsCutOff ? gaps.Add(ScanBudget.CreateGap(project, "call graph steps")) : gaps,
             SidecarClients = sidecarClients,
             ThroughSidecar = [.. dapr?.Dependencies ?? []],
             Entries = [.. entries.Select(e => Map(e, hops)).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)],

@@ -5,7 +5,13 @@ using Spof.Text;
 namespace Spof.Code.Sources;
 
 /// <summary>Reads the Razor files of a project.</summary>
-internal sealed class RazorFiles(ScanRoot root, ProjectFile project, CSharpParseOptions options, ICollection<Gap> gaps)
+internal sealed class RazorFiles(
+    ScanRoot root,
+    ProjectFile project,
+    CSharpParseOptions options,
+    ICollection<Gap> gaps,
+    ScanBudget budget
+)
 {
     /// <summary>So many files are named; a component library has hundreds.</summary>
     private const int Named = 5;
@@ -71,6 +77,7 @@ internal sealed class RazorFiles(ScanRoot root, ProjectFile project, CSharpParse
         try
         {
             var text = SourceFile.Read(path);
+            budget.AddInput(root.Resolve(path) ?? path, text.Length);
             if (Nesting.TooDeepAt(text.Length, text.CopyTo) is null)
             {
                 return text.ToString();

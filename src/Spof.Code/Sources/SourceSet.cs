@@ -18,7 +18,7 @@ internal sealed record ProjectSources(
 );
 
 /// <summary>Parses sources; a file that several projects compile with the same options is parsed once.</summary>
-internal sealed class SourceSet(ScanRoot root)
+internal sealed class SourceSet(ScanRoot root, ScanBudget budget)
 {
     /// <summary>No fact asks what may be null, and the compiler would walk through every method that is bound a second time for it.</summary>
     private static readonly KeyValuePair<string, string>[] WithoutNullableAnalysis = [new("run-nullable-analysis", "never")];
@@ -57,9 +57,15 @@ internal sealed class SourceSet(ScanRoot root)
             }
         }
 
-        foreach (var tree in new RazorFiles(root, project, options, gaps).Trees())
+        foreach (var tree in new RazorFiles(root, project, options, gaps, budget).Trees())
         {
             cancellationToken.ThrowIfCancellationRequested();
+            if (CheckDepth(tree) is { } tooDeep)
+            {
+                gaps.Add(tooDeep);
+                continue;
+            }
+
             all.Add(tree);
             written.Add(tree);
         }
@@ -128,6 +134,7 @@ internal sealed class SourceSet(ScanRoot root)
             }
 
             var text = SourceFile.Read(path);
+            budget.AddInput(root.Resolve(path) ?? path, text.Length);
 
             if (Nesting.TooDeepAt(text.Length, text.CopyTo) is { } deep)
             {
@@ -143,6 +150,11 @@ internal sealed class SourceSet(ScanRoot root)
             }
 
             var tree = CSharpSyntaxTree.ParseText(text, options, relative);
+            if (CheckDepth(tree) is { } tooDeep)
+            {
+                return new ParsedSource(null, false, tooDeep);
+            }
+
             return new ParsedSource(tree, SourceFile.IsGenerated(relative, text), SyntaxErrorOf(tree));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
@@ -153,6 +165,30 @@ internal sealed class SourceSet(ScanRoot root)
                 new Gap(root.At(path), $"File cannot be read: {Reasons.ReasonOfException(e)}.", GapKind.Error)
             );
         }
+    }
+
+    /// <summary>Returns the gap for a tree that is too deep, whatever kinds of syntax it nests; otherwise, null.</summary>
+    private Gap? CheckDepth(SyntaxTree tree)
+    {
+        var pending = new Stack<(SyntaxNode Node, int Depth)>([(tree.GetRoot(), 0)]);
+        while (pending.TryPop(out var next))
+        {
+            if (next.Depth > budget.MaxSyntaxDepth)
+            {
+                return ScanBudget.CreateGap(new(tree.FilePath, 1), "the depth of syntax");
+            }
+
+            // A short node cannot be deep. Skipping it keeps the compiler from creating objects for most nodes of the tree.
+            if (next.Depth + next.Node.FullSpan.Length > budget.MaxSyntaxDepth)
+            {
+                foreach (var child in next.Node.ChildNodes())
+                {
+                    pending.Push((child, next.Depth + 1));
+                }
+            }
+        }
+
+        return null;
     }
 
     /// <summary>The first place that is no C#; what the parser made of the rest still serves. An <c>#error</c> is meant, not wrong.</summary>

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+using Spof.Files;
 using Spof.Manifests.Scanning;
 using Spof.Manifests.Values;
 
@@ -24,7 +26,7 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
 
     public FileSet Files => reading.Files;
 
-    public Budget Budget { get; } = new(reading.Cancellation);
+    public Budget Budget { get; } = reading.Files.Budget.Open(start, format);
 
     public HashSet<Gap> Gaps { get; } = [];
 
@@ -45,13 +47,14 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
     }
 
     public void AddGap(SourcePosition? at, string reason, GapKind kind = GapKind.Unread, bool deploys = false) =>
-        Gaps.Add(
-            new Gap((at ?? start) with { ValueAt = null }, $"{format}: {reason.TrimEnd('.')}.", kind)
-            {
-                Deploys = deploys || kind == GapKind.Error ? format : null,
-                Subject = GapSubject.Rendering,
-            }
-        );
+        Gaps.Add(CreateGap(at, reason, kind, deploys));
+
+    private Gap CreateGap(SourcePosition? at, string reason, GapKind kind, bool deploys) =>
+        new((at ?? start) with { ValueAt = null }, $"{format}: {reason.TrimEnd('.')}.", kind)
+        {
+            Deploys = deploys || kind == GapKind.Error ? format : null,
+            Subject = GapSubject.Rendering,
+        };
 
     /// <summary>Does what declares resources. Where it fails, nobody knows what that would have deployed; the rest goes on.</summary>
     public void Try(SourcePosition? at, Action step)
@@ -67,7 +70,11 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         }
         catch (EvaluationException failure) when (isOutermost || !failure.IsFinal)
         {
-            AddGap(failure.At ?? at, failure.Message, GapKind.Error);
+            Gaps.Add(Budget.MarkIfStopped(CreateGap(failure.At ?? at, failure.Message, GapKind.Error, deploys: true), failure));
+        }
+        catch (RegexMatchTimeoutException)
+        {
+            Budget.Stop(ResourceMonitor.CpuTime);
         }
         catch (Exception exception) when (exception is not EvaluationException && !InternalErrors.IsCancellation(exception))
         {
@@ -106,9 +113,9 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
 
     public Value Nested(Func<Value> compute)
     {
+        Budget.Spend();
         try
         {
-            Budget.Spend();
             return ++_depth > MaxDepth ? throw EvaluationException.TooDeep() : compute();
         }
         finally
@@ -241,7 +248,11 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         return string.Join(separator, parts.Select(part => part.String));
     }
 
-    public Value Replace(string text, string old, string by) => Join(by, Value.ListOf(text.Split(old)).Items);
+    public Value Replace(string text, string old, string by)
+    {
+        Budget.SpendOnSplit(text, old);
+        return Join(by, Value.ListOf(text.Split(old)).Items);
+    }
 
     /// <summary>What a text of JSON or YAML says.</summary>
     public Value Decode(Value text) =>
@@ -257,7 +268,8 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
                                 {
                                     At = text.At?.ValueAt ?? text.At,
                                     Data = Budget.Walk(text).String.Replace('\t', ' '),
-                                }
+                                },
+                                Budget
                             )
                             .FirstOrDefault(Value.Null)
                     )

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+using Spof.Files;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Scanning;
 using Spof.Manifests.Values;
@@ -7,11 +9,14 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>One chart or overlay while it is rendered: what it reads, what it may still spend, and what it could not do.</summary>
 /// <param name="reading">The scan.</param>
 /// <param name="format">Name of the format for people.</param>
-internal sealed class Rendering(ManifestReading reading, string format)
+/// <param name="start">The file that defines or selects the chart or overlay.</param>
+internal sealed class Rendering(ManifestReading reading, string format, SourcePosition start)
 {
+    private const int StepsOfObject = 300;
+
     public FileSet Files => reading.Files;
 
-    public Budget Budget { get; } = new(reading.Cancellation);
+    public Budget Budget { get; } = reading.Files.Budget.Open(start, format);
 
     public List<Gap> Gaps { get; } = [];
 
@@ -45,7 +50,19 @@ internal sealed class Rendering(ManifestReading reading, string format)
                 .Select(e => e.ToGap())
                 .Select(gap => isHelm ? throw new EvaluationException(gap.Reason, gap.At) : gap)
         );
-        return [.. file.Yaml.Documents.Select(document => Budget.Walk(new YamlConversion(isHelm).ToValue(document)))];
+        return
+        [
+            .. file.Yaml.Documents.Select(document => Budget.Walk(new YamlConversion(isHelm, budget: Budget).ToValue(document))),
+        ];
+    }
+
+    /// <summary>Returns the Kubernetes objects in a document. Each one pays for the work that the rest of the scan does with it.</summary>
+    /// <exception cref="EvaluationException">The budget is used up.</exception>
+    public List<Value> PayForObjects(Value document)
+    {
+        var objects = ObjectValues.ObjectsIn(document).ToList();
+        Budget.Spend((long)StepsOfObject * objects.Count);
+        return objects;
     }
 
     /// <summary>Does one step; where it fails that is a gap, and the others go on.</summary>
@@ -57,7 +74,12 @@ internal sealed class Rendering(ManifestReading reading, string format)
         }
         catch (EvaluationException failure)
         {
-            Gaps.Add(new Gap(failure.At ?? at, $"{format}: {failure.Message.TrimEnd('.')}.", GapKind.Error));
+            var gap = new Gap(failure.At ?? at, $"{format}: {failure.Message.TrimEnd('.')}.", GapKind.Error);
+            Gaps.Add(Budget.MarkIfStopped(gap, failure));
+        }
+        catch (RegexMatchTimeoutException)
+        {
+            Budget.Stop(ResourceMonitor.CpuTime);
         }
         catch (Exception exception) when (!InternalErrors.IsCancellation(exception))
         {

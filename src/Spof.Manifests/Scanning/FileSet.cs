@@ -1,5 +1,6 @@
 using Spof.Files;
 using Spof.Manifests.Containers;
+using Spof.Manifests.Values;
 using Spof.Text;
 
 namespace Spof.Manifests.Scanning;
@@ -11,6 +12,7 @@ internal sealed class FileSet
     private readonly long _maxFileSize;
     private readonly HashSet<string> _known;
     private readonly Dictionary<string, ManifestFile?> _opened = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _counted = new(StringComparer.Ordinal);
     private readonly List<Gap> _gaps = [];
     private readonly Dictionary<string, Suppression[]> _suppressions = new(StringComparer.Ordinal);
 
@@ -27,6 +29,9 @@ internal sealed class FileSet
 
     /// <summary>The links to folders of the tree, with where each leads. No path goes through one.</summary>
     public IReadOnlyDictionary<string, string> Links { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The budget of the scan. Each file that is opened raises it.</summary>
+    public ManifestBudget Budget { get; init; } = new(new());
 
     /// <summary>What could not be opened so far.</summary>
     public IEnumerable<Gap> Gaps => _gaps;
@@ -55,7 +60,7 @@ internal sealed class FileSet
     /// <summary>Opens a file of the tree that is no text.</summary>
     /// <exception cref="IOException">It cannot be opened.</exception>
     public Stream OpenBytes(string path) =>
-        RegularFile.OpenRead(Path.Combine(_root, _known.Contains(path) ? path : throw new FileNotFoundException()));
+        CountInput(RegularFile.OpenRead(Path.Combine(_root, _known.Contains(path) ? path : throw new FileNotFoundException())));
 
     /// <summary>The paths in a folder and below it.</summary>
     public IEnumerable<string> In(string folder) => Below(folder.Length == 0 ? "" : folder + "/");
@@ -86,16 +91,29 @@ internal sealed class FileSet
                 return Refuse(path, $"The file is larger than {_maxFileSize} bytes and is not read.", GapKind.Unread);
             }
 
-            var text = RegularFile.ReadText(stream);
+            var text = RegularFile.ReadText(CountInput(stream));
             _suppressions.GetOrAdd(path, _ => SuppressionReader.Read(path, text));
             return text.Contains('\0', StringComparison.Ordinal)
                 ? Refuse(path, "The file is not text and is not read.", GapKind.Unread)
-                : new ManifestFile(path, text, () => Load(path)?.Text ?? "");
+                : new ManifestFile(path, text, () => Load(path)?.Text ?? "", Budget.Open(new(path, 1), "YAML"));
         }
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
         {
             return Refuse(path, "File cannot be read: it cannot be opened.", GapKind.Error);
         }
+    }
+
+    /// <summary>Raises the budget once for each file, however many links lead to it.</summary>
+    private FileStream CountInput(FileStream file)
+    {
+        var path = new FileInfo(file.Name).LinkTarget is null ? file.Name : RealPath.Resolve(file.Name);
+        if (path is not null && _counted.Add(path))
+        {
+            Budget.Scan.AddInput(path, file.Length);
+            Budget.Scan.AddSteps(file.Length);
+        }
+
+        return file;
     }
 
     private ManifestFile? Refuse(string path, string reason, GapKind kind)

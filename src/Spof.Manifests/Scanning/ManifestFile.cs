@@ -1,4 +1,5 @@
 using Spof.Manifests.Containers;
+using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Scanning;
 
@@ -15,7 +16,8 @@ internal sealed class ManifestFile
     /// <param name="path">Path relative to the scanned root, with forward slashes.</param>
     /// <param name="text">What stands in it.</param>
     /// <param name="read">Reads the same once more.</param>
-    public ManifestFile(string path, string text, Func<string> read)
+    /// <param name="budget">Pays for the aliases of its YAML; null for a text that is not read as YAML.</param>
+    public ManifestFile(string path, string text, Func<string> read, Budget? budget = null)
     {
         Path = path;
         Name = RootedPath.FileName(path);
@@ -24,7 +26,7 @@ internal sealed class ManifestFile
         _read = read;
         _yaml = new Lazy<YamlFile>(() =>
         {
-            var yaml = YamlReader.Read(path, Text);
+            var yaml = YamlReader.Read(path, Text, budget);
             _text = null;
             return yaml;
         });

@@ -24,6 +24,9 @@ public sealed record ManifestReaderOptions
     /// <summary>True to make the checks of <see cref="ConceptCheck.WorkloadRule"/>.</summary>
     public bool ChecksWorkloads { get; init; }
 
+    /// <summary>The budget of the scan that this read is part of; null for a budget of its own with the default limit on steps.</summary>
+    public Files.ScanBudget? Budget { get; init; }
+
     /// <summary>Largest file that is read, in bytes; a larger one is a gap.</summary>
     public long MaxFileSize { get; init; } = 10 * 1024 * 1024;
 }

@@ -44,7 +44,14 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
 
     /// <summary>Runs the work for one unit of input. An exception becomes a gap of the scan, even if the unit is a variant that is not analyzed.</summary>
     /// <inheritdoc cref="InternalErrors.Isolate"/>
-    public void Isolate(SourcePosition at, string phase, Action work) => InternalErrors.Isolate(at, phase, AddGap, work);
+    public void Isolate(SourcePosition at, string phase, Action work)
+    {
+        var monitored = Files.Budget.Work;
+        var (outerPhase, outerAt) = (monitored?.Phase ?? phase, monitored?.At);
+        monitored?.BeginUnit(phase, at);
+        InternalErrors.Isolate(at, phase, AddGap, work);
+        monitored?.BeginUnit(outerPhase, outerAt);
+    }
 
     /// <summary>Notes that a file was read; the first format that says so names it.</summary>
     public void AddInput(string path, string format) => _inputs.TryAdd(path, format);
@@ -64,6 +71,14 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
                     .Paths.SelectMany(Files.SuppressionsIn)
                     .Where(s => WasRead(s.At.Path) || Kubernetes.Helm.Chart.IsPart(s.At.Path, Files)),
             ],
-            Gaps = [.. _gaps.Concat(Files.Gaps).Distinct().OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
+            Gaps =
+            [
+                .. _gaps
+                    .Concat(Files.Gaps)
+                    .Concat(Files.Budget.ListMissingGaps(_gaps))
+                    .Distinct()
+                    .OrderBy(g => g.At)
+                    .ThenBy(g => g.Reason, StringComparer.Ordinal),
+            ],
         };
 }

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
@@ -42,14 +41,14 @@ internal sealed class CollectionFunctions(Budget budget)
     public Value? Restructure(string name, Value[] arguments) =>
         (name, arguments) switch
         {
-            ("deepCopy", [var value]) => value.Copy(),
+            ("deepCopy", [var value]) => budget.Copy(value),
             ("merge" or "mergeOverwrite", [var into, .. var others]) => others.Aggregate(into.Or(new ValueMap()), (sum, next) =>
                 Merge(sum, next, name != "merge")
             ),
             ("uniq", [var list]) => list with { Data = list.Items.DistinctBy(item => GoText.ToJson(item)).ToList() },
             ("without", [var list, .. var unwanted]) => list with
             {
-                Data = list.Items.FindAll(item => !unwanted.Any(item.IsSameAs)),
+                Data = list.Items.FindAll(item => !unwanted.Any(other => item.IsSameAs(budget.Walk(other)))),
             },
             ("toYaml" or "toYamlPretty", [var value]) => GoText.ToYaml(value),
             ("fromYaml" or "fromJson", [var text]) => Parse(
@@ -59,7 +58,9 @@ internal sealed class CollectionFunctions(Budget budget)
             ),
 
             // Helm puts its own in the place of Sprig's fromJson, which takes any kind of value, but leaves this one.
-            ("mustFromJson", [var text]) => budget.Walk(YamlConversion.Parse(text, isHelm: true).FirstOrDefault(Value.Null)),
+            ("mustFromJson", [var text]) => budget.Walk(
+                YamlConversion.Parse(text, budget, isHelm: true).FirstOrDefault(Value.Null)
+            ),
             ("fromToml", [var text]) => budget.Walk(
                 TomlReader.Read(text) ?? Value.MapOf(("Error", "toml: the text is not valid"))
             ),
@@ -120,14 +121,18 @@ internal sealed class CollectionFunctions(Budget budget)
     }
 
     /// <summary>Without overwriting, what is empty is filled all the same: also <c>false</c> and 0.</summary>
-    private Value Merge(Value into, Value from, bool overwrites)
+    private Value Merge(Value into, Value from, bool overwrites, int depth = 0)
     {
-        RuntimeHelpers.EnsureSufficientExecutionStack();
+        if (depth > Budget.MaxDepth)
+        {
+            throw EvaluationException.TooDeep();
+        }
+
         foreach (var (key, value) in Paid(from.Entries).ToArray())
         {
             if (into[key].Map?.Count > 0 && value.Map is not null)
             {
-                Merge(into[key], value, overwrites);
+                Merge(into[key], value, overwrites, depth + 1);
             }
             else if (overwrites || (!into[key].IsTrue() && !value.IsNull))
             {
@@ -143,9 +148,9 @@ internal sealed class CollectionFunctions(Budget budget)
         Value parsed;
         try
         {
-            parsed = YamlConversion.Parse(text, isHelm: true).FirstOrDefault(empty);
+            parsed = YamlConversion.Parse(text, budget, isHelm: true).FirstOrDefault(empty);
         }
-        catch (EvaluationException)
+        catch (EvaluationException failure) when (!failure.IsFinal)
         {
             return error;
         }

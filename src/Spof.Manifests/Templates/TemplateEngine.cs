@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Spof.Manifests.Values;
 using Spof.Text;
 
@@ -12,6 +11,11 @@ internal sealed class TemplateEngine(Budget budget)
 {
     /// <summary>What Go writes for nothing, and Helm takes out at the very end.</summary>
     private const string NoValue = "<no value>";
+
+    /// <summary>Counts the expressions of all templates that include each other.</summary>
+    private const int MaxExpressionDepth = 10 * Budget.MaxDepth;
+
+    private const int VariablesAStep = 16;
 
     /// <summary>How the messages begin that go on with words of the template, and what is said in their place of a text that is a value.</summary>
     private static readonly (string Start, string Told)[] Faults =
@@ -35,6 +39,7 @@ internal sealed class TemplateEngine(Budget budget)
     private readonly TemplateFunctions _functions = new(budget);
     private Doubt? _doubt;
     private int _depth;
+    private int _expressionDepth;
     private bool _isInValue;
 
     /// <summary>The statement that is run.</summary>
@@ -71,12 +76,12 @@ internal sealed class TemplateEngine(Budget budget)
 
     private Value Guarded(Func<Value> render)
     {
-        (_depth, _doubt, _isInValue) = (0, null, false);
+        (_depth, _expressionDepth, _doubt, _isInValue) = (0, 0, null, false);
         try
         {
             return WithoutNoValue(render());
         }
-        catch (EvaluationException failure) when (_isInValue)
+        catch (EvaluationException failure) when (_isInValue && !failure.IsFinal)
         {
             throw new EvaluationException(
                 $"error calling tpl: its text {Faults.First(f => failure.Message.StartsWith(f.Start, StringComparison.Ordinal)).Told}",
@@ -85,11 +90,7 @@ internal sealed class TemplateEngine(Budget budget)
         }
         catch (EvaluationException failure) when (failure.At is null)
         {
-            throw new EvaluationException(failure.Message, At);
-        }
-        catch (InsufficientExecutionStackException)
-        {
-            throw EvaluationException.TooDeep(At);
+            throw new EvaluationException(failure.Message, At) { IsFinal = failure.IsFinal };
         }
     }
 
@@ -98,6 +99,7 @@ internal sealed class TemplateEngine(Budget budget)
 
     private Value Expand(Value text, Value data, bool isValue = false)
     {
+        budget.SpendOnText(text.Text?.Length ?? 0);
         if (text.Text?.Contains("{{", StringComparison.Ordinal) != true)
         {
             return text.Or("");
@@ -138,7 +140,7 @@ internal sealed class TemplateEngine(Budget budget)
 
     private Value Run(List<Statement> body, Value data)
     {
-        var (frame, caller, wasInValue) = (new Frame(new(), [("$", data)]), At, _isInValue);
+        var (frame, caller, wasInValue) = (new Frame(new(), [("$", data)], budget), At, _isInValue);
         _isInValue = _ofValues.Contains(body);
         _depth = _depth < Budget.MaxDepth ? _depth + 1 : throw EvaluationException.TooDeep();
         Execute(body, data, frame);
@@ -216,7 +218,7 @@ internal sealed class TemplateEngine(Budget budget)
             }
             else if (
                 statement is Statement.Action { Pipeline: { Declares: false, Variables: [var name] } }
-                && frame.Variables.Exists(v => v.Name == name)
+                && frame.Find(name) >= 0
             )
             {
                 frame[name] = frame[name].DependingOn(_doubt);
@@ -271,7 +273,14 @@ internal sealed class TemplateEngine(Budget budget)
     private Value Evaluate(Expression expression, Value dot, Frame frame)
     {
         budget.Spend();
-        RuntimeHelpers.EnsureSufficientExecutionStack();
+        var value =
+            ++_expressionDepth > MaxExpressionDepth ? throw EvaluationException.TooDeep() : Compute(expression, dot, frame);
+        _expressionDepth--;
+        return value;
+    }
+
+    private Value Compute(Expression expression, Value dot, Frame frame)
+    {
         switch (expression)
         {
             case Expression.Literal literal:
@@ -384,7 +393,7 @@ internal sealed class TemplateEngine(Budget budget)
         };
 
     /// <summary>What one run of a template writes, and its variables, innermost last.</summary>
-    private sealed record Frame(RenderedText Output, List<(string Name, Value Value)> Variables)
+    private sealed record Frame(RenderedText Output, List<(string Name, Value Value)> Variables, Budget Budget)
     {
         public Value this[string name]
         {
@@ -394,9 +403,15 @@ internal sealed class TemplateEngine(Budget budget)
 
         public void KeepVariables(int count) => Variables.RemoveRange(count, Variables.Count - count);
 
+        /// <summary>Returns the index of the innermost variable of that name, or -1.</summary>
+        public int Find(string name)
+        {
+            var index = Variables.FindLastIndex(v => v.Name == name);
+            Budget.Spend((Variables.Count - index) / VariablesAStep);
+            return index;
+        }
+
         private int IndexOf(string name) =>
-            Variables.FindLastIndex(v => v.Name == name) is >= 0 and var at
-                ? at
-                : throw new EvaluationException($"undefined variable \"{name}\"");
+            Find(name) is >= 0 and var at ? at : throw new EvaluationException($"undefined variable \"{name}\"");
     }
 }

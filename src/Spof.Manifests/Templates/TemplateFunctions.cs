@@ -29,7 +29,7 @@ internal sealed class TemplateFunctions(Budget budget)
         }
 
         Array.ForEach(arguments, argument => budget.Walk(argument));
-        return _collections.Restructure(name, arguments)
+        var result = _collections.Restructure(name, arguments)
             ?? _texts.Reshape(name, arguments)
             ?? (DoubtIn(arguments) is null ? Dates.Compute(name, arguments) : null)
             ?? NotKnown(name)
@@ -40,6 +40,10 @@ internal sealed class TemplateFunctions(Budget budget)
                     ?? throw new EvaluationException($"function \"{name}\" is not defined for {arguments.Length} arguments"),
                 arguments
             );
+
+        // A function whose result can be many times longer than its arguments has also paid in advance.
+        budget.SpendOnText((result.Data as string)?.Length ?? 0);
+        return result;
     }
 
     private static Value Derived(Value result, Value[] arguments) =>
@@ -193,7 +197,7 @@ internal sealed class TemplateFunctions(Budget budget)
     private Value Steps(long start, long end, long step)
     {
         var count = step == 0 ? 0 : Math.Max(0, (end - start + step - Math.Sign(step)) / step);
-        budget.Spend(count * 4);
+        budget.Spend(count * Budget.StepsOfValue);
         return Value.ListOf(Enumerable.Range(0, (int)count).Select(i => (Value)(start + (i * step))));
     }
 }

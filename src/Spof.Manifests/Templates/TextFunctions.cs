@@ -13,8 +13,6 @@ internal sealed class TextFunctions(Budget budget)
     private const StringComparison Exactly = StringComparison.Ordinal;
     private const string Base32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
-    private readonly HashSet<string> _patterns = [];
-
     /// <summary>Those after which each line still comes from where it came from.</summary>
     public Value? Reshape(string name, Value[] arguments) =>
         (name, arguments) switch
@@ -52,15 +50,14 @@ internal sealed class TextFunctions(Budget budget)
             ),
             ("println", _) => string.Join(' ', arguments.Select(GoText.Print)) + "\n",
             ("cat", _) => string.Join(' ', Texts(arguments)),
-            ("quote", _) => string.Join(' ', Texts(arguments).Select(text => GoText.Quote(text))),
+            ("quote", _) => string.Join(' ', Texts(arguments).Select(text => GoText.Quote(PayForCharacters(name, text)))),
             ("squote", _) => string.Join(' ', Texts(arguments).Select(text => $"'{text}'")),
             ("join", [var separator, var list]) => string.Join(Repeatable(separator.AsText(), list.Items.Count), Texts(list)),
             ("toStrings", [var list]) => Value.ListOf(Texts(list)),
             ("sortAlpha", [var list]) => Value.ListOf(Texts(list).Order(StringComparer.Ordinal)),
-            ("toJson" or "toRawJson" or "toPrettyJson", [var value]) => GoText.ToJson(
-                value,
-                name != "toRawJson",
-                name == "toPrettyJson" ? "\n" : null
+            ("toJson" or "toRawJson" or "toPrettyJson", [var value]) => PayForCharacters(
+                name,
+                GoText.ToJson(value, name != "toRawJson", name == "toPrettyJson" ? "\n" : null)
             ),
             ("toToml", [var map]) => string.Concat(TomlEntries(map).Select(entry => entry + "\n")),
             ("urlJoin", [var url]) =>
@@ -82,11 +79,11 @@ internal sealed class TextFunctions(Budget budget)
             ("replace", [var old, var replacement, var text]) => Replace(text.AsText(), old.AsText(), replacement.AsText()),
             (['r', 'e', 'g', 'e', 'x', ..], [var pattern, var text, .. var more]) => Search(
                 name,
-                Pattern(pattern.AsText()),
+                GoRegex.Prepare(pattern.AsText(), text.AsText(), budget),
                 text.AsText(),
                 more
             ),
-            (_, [var text]) => OfText(name, text.AsText()),
+            (_, [var text]) => OfText(name, PayForCharacters(name, text.AsText())),
             (_, [var part, var text]) => OfPart(name, part.AsText(), text.AsText()),
             _ => null,
         };
@@ -148,11 +145,11 @@ internal sealed class TextFunctions(Budget budget)
     private Value? OfPart(string name, string part, string text) =>
         name switch
         {
-            "contains" => text.Contains(part, Exactly),
+            "contains" => PayForSearch(text, part).Contains(part, Exactly),
             "hasPrefix" => text.StartsWith(part, Exactly),
             "hasSuffix" => text.EndsWith(part, Exactly),
             "trimPrefix" => text.StartsWith(part, Exactly) ? text[part.Length..] : text,
-            "trimAll" or "trimall" => part.Length == 0 ? text : text.Trim([.. part]),
+            "trimAll" or "trimall" => part.Length == 0 ? text : PayForSearch(text, part).Trim([.. part]),
             "splitList" => Value.ListOf(Split(part, text, -1)),
             "split" => Numbered(Split(part, text, -1)),
             _ => default(Value),
@@ -168,32 +165,24 @@ internal sealed class TextFunctions(Budget budget)
             _ => count < 0 ? text[^-count..] : text[..count],
         };
 
-    private Regex Pattern(string text)
-    {
-        budget.Spend(_patterns.Add(text) || _patterns.Count > GoRegex.MaxKept ? 10_000 : 0);
-        return GoRegex.Parse(text);
-    }
-
-    private Value? Search(string name, Regex pattern, string text, Value[] more)
-    {
-        budget.Spend(text.Length + 20);
-        return (name, more) switch
+    private Value? Search(string name, Regex pattern, string text, Value[] more) =>
+        (name, more) switch
         {
             ("regexMatch", []) => pattern.IsMatch(text),
             ("regexFind", []) => pattern.Match(text).Value,
             ("regexFindAll", [var most]) => Value.ListOf(
-                GoRegex.Matches(pattern, text).Take(AllIfNegative(most.AsCount())).Select(m => m.Value)
+                GoRegex.Matches(pattern, text, budget).Take(AllIfNegative(most.AsCount())).Select(m => m.Value)
             ),
-            ("regexSplit", [var most]) => Value.ListOf(GoRegex.Between(pattern, text, AllIfNegative(most.AsCount()) - 1)),
+            ("regexSplit", [var most]) => Value.ListOf(GoRegex.Between(pattern, text, AllIfNegative(most.AsCount()) - 1, budget)),
             ("regexReplaceAll" or "regexReplaceAllLiteral", [var with]) => string.Concat(
                 GoRegex
-                    .Between(pattern, text, int.MaxValue)
+                    .Between(pattern, text, int.MaxValue, budget)
                     .Zip(
                         GoRegex
-                            .Matches(pattern, text)
+                            .Matches(pattern, text, budget)
                             .Select(m =>
                                 name == "regexReplaceAll"
-                                    ? m.Result(Repeatable(with.AsText(), m.Length + 1))
+                                    ? GoRegex.Substitute(m, with.AsText(), text, budget)
                                     : Repeatable(with.AsText(), 1)
                             )
                             .Append(""),
@@ -202,7 +191,6 @@ internal sealed class TextFunctions(Budget budget)
             ),
             _ => default(Value),
         };
-    }
 
     /// <summary>The text, once so many copies of it are paid for.</summary>
     private string Repeatable(string text, int times)
@@ -211,17 +199,42 @@ internal sealed class TextFunctions(Budget budget)
         return text;
     }
 
+    /// <summary>Returns the text after paying for a function that handles it one character or one word at a time.</summary>
+    private string PayForCharacters(string function, string text)
+    {
+        budget.Spend(
+            function switch
+            {
+                "b32enc" or "b32dec" => 4L * text.Length,
+                "upper" or "lower" or "b64enc" or "b64dec" or "sha1sum" or "sha256sum" or "sha512sum" => text.Length
+                    / Budget.CharactersAStep,
+                _ => text.Length / 2,
+            }
+        );
+        return text;
+    }
+
+    private string PayForSearch(string text, string part)
+    {
+        budget.SpendOnSearch(text, part);
+        return text;
+    }
+
     private string Replace(string text, string old, string replacement) =>
-        old.Length == 0 ? text : text.Replace(old, Repeatable(replacement, text.AsSpan().Count(old)), Exactly);
+        old.Length == 0 ? text : text.Replace(old, Repeatable(replacement, PayForSearch(text, old).AsSpan().Count(old)), Exactly);
 
     private string Indent(int width, string text) => Replace("\n" + text, "\n", "\n" + OfCount("repeat", width, " "));
 
     private string Wrap(int width, string end, string text) =>
-        Replace(Regex.Replace(text, $@"\G(?=.{{{width + 1}}})(.{{1,{width}}}|\S+) ", "$1\0"), "\0", end);
+        Replace(
+            Regex.Replace(PayForCharacters("wrap", text), $@"\G(?=.{{{width + 1}}})(.{{1,{width}}}|\S+) ", "$1\0"),
+            "\0",
+            end
+        );
 
     private IEnumerable<string> Split(string separator, string text, int most)
     {
-        budget.Spend(4L * (separator.Length == 0 ? text.Length : text.AsSpan().Count(separator)));
+        budget.SpendOnSplit(text, separator);
         return separator.Length == 0 ? text.Select(c => $"{c}") : text.Split(separator, AllIfNegative(most));
     }
 

@@ -5,16 +5,20 @@ namespace Spof.Manifests.Values;
 /// <summary>Turns nodes of YAML into values and back, with their positions.</summary>
 /// <param name="isHelm">True for YAML as Helm reads values: version 1.1, in which <c>on</c> and <c>no</c> are booleans, with all numbers as floats.</param>
 /// <param name="originOf">For a text that is no file: where a line of it, counted from 1, comes from.</param>
-internal sealed class YamlConversion(bool isHelm, Func<int, LineOrigin>? originOf = null)
+/// <param name="budget">Pays for each value before it is created; null if the caller pays.</param>
+internal sealed class YamlConversion(bool isHelm, Func<int, LineOrigin>? originOf = null, Budget? budget = null)
 {
+    private const int StepsOfParser = 20;
+
     public static YamlConversion Plain { get; } = new(isHelm: false);
 
     /// <summary>The documents in a text.</summary>
-    /// <exception cref="EvaluationException">It is no YAML.</exception>
-    public static List<Value> Parse(Value text, bool isHelm = false)
+    /// <exception cref="EvaluationException">It is no YAML, or it exceeds the budget.</exception>
+    public static List<Value> Parse(Value text, Budget? budget = null, bool isHelm = false)
     {
-        var conversion = new YamlConversion(isHelm, OriginOf);
-        var file = YamlReader.Read("", text.Text ?? "");
+        budget?.Spend(StepsOfParser + ((text.Text?.Length ?? 0) / 4));
+        var conversion = new YamlConversion(isHelm, OriginOf, budget);
+        var file = YamlReader.Read("", text.Text ?? "", budget);
         return file.Break is { } broken
             ? throw new EvaluationException(broken.Message.TrimEnd('.'), OriginOf(broken.At.Line).At)
             : [.. file.Documents.Select(conversion.ToValue)];
@@ -75,6 +79,7 @@ internal sealed class YamlConversion(bool isHelm, Func<int, LineOrigin>? originO
 
     private Value ToValue(YamlNode node, SourcePosition? keyAt)
     {
+        budget?.Spend(Budget.StepsOfValue);
         var scalar = node as YamlScalar;
         var data = node switch
         {

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Spof.Manifests.Values;
 using YamlDotNet.Core;
 
 namespace Spof.Manifests.Yaml;
@@ -17,22 +18,25 @@ public static partial class YamlReader
 
     /// <param name="path">Path relative to the scanned root, for positions.</param>
     /// <param name="text">Content of the file.</param>
-    public static YamlFile Read(string path, string text)
+    public static YamlFile Read(string path, string text) => Read(path, text, null);
+
+    /// <summary>Reads a text and pays for the nodes that its aliases stand for. A document whose aliases exceed the budget is an error.</summary>
+    internal static YamlFile Read(string path, string text, Budget? budget)
     {
         // YamlDotNet 18.1.0 refuses a block scalar that begins with a line of spaces and then a '#', which "| nindent" makes of many a file.
-        var read = ReadAsWritten(path, text);
+        var read = ReadAsWritten(path, text, budget);
         return
             read.Break is not null
             && SpacesBeforeBlock().Replace(text, m => m.Value.Replace(" ", "", StringComparison.Ordinal)) is var plainer
             && plainer != text
-            ? ReadAsWritten(path, plainer)
+            ? ReadAsWritten(path, plainer, budget)
             : read;
     }
 
     [GeneratedRegex(@"[|>][-+]?(?> *\r?\n){2,}")]
     private static partial Regex SpacesBeforeBlock();
 
-    private static YamlFile ReadAsWritten(string path, string text)
+    private static YamlFile ReadAsWritten(string path, string text, Budget? budget)
     {
         var documents = new List<YamlNode>();
         var errors = new List<YamlError>();
@@ -41,7 +45,7 @@ public static partial class YamlReader
         var breaks = 0;
         while (start < text.Length)
         {
-            var tree = new YamlTreeBuilder(path, linesBefore, documents, errors);
+            var tree = new YamlTreeBuilder(path, linesBefore, documents, errors, budget);
             try
             {
                 tree.ReadStream(new StringReader(start == 0 ? text : text[start..]));

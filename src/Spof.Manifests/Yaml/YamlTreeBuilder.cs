@@ -1,10 +1,17 @@
+using Spof.Manifests.Values;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
 namespace Spof.Manifests.Yaml;
 
 /// <summary>Builds rows from parser events, one document after the other.</summary>
-internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNode> documents, List<YamlError> errors)
+internal sealed class YamlTreeBuilder(
+    string path,
+    int linesBefore,
+    List<YamlNode> documents,
+    List<YamlError> errors,
+    Budget? budget
+)
 {
     private readonly Dictionary<string, Anchored> _anchors = new(StringComparer.Ordinal);
 
@@ -14,6 +21,7 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
     private readonly List<string> _texts = [];
     private readonly Dictionary<string, int> _numbers = new(StringComparer.Ordinal);
     private int _nodes;
+    private long _characters;
     private int _deepest;
 
     /// <summary>Start of the last node that was read.</summary>
@@ -52,10 +60,15 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
             return Content(parser, depth);
         }
 
-        var (nodesBefore, deepestBefore) = (_nodes, _deepest);
+        var (nodesBefore, charactersBefore, deepestBefore) = (_nodes, _characters, _deepest);
         _deepest = depth;
         var node = Content(parser, depth);
-        _anchors[named.Anchor.Value] = new Anchored(node, 1 + _nodes - nodesBefore, 1 + _deepest - depth);
+        _anchors[named.Anchor.Value] = new Anchored(
+            node,
+            1 + _nodes - nodesBefore,
+            _characters - charactersBefore,
+            1 + _deepest - depth
+        );
         _deepest = Math.Max(_deepest, deepestBefore);
         return node;
     }
@@ -106,7 +119,22 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
 
         _deepest = Math.Max(_deepest, depth + target.Height - 1);
         Spend(target.Weight, alias);
-        return target.Node with { Line = LineOf(alias), Column = (int)alias.Start.Column };
+        _characters += target.Characters;
+        try
+        {
+            // The alias shares its rows, but each reader of the document sees a copy.
+            budget?.Spend((target.Weight * Budget.StepsOfValue) + (target.Characters / Budget.CharactersAStep));
+        }
+        catch (EvaluationException failure)
+        {
+            throw new YamlLimitException(alias.Start, $"YAML: after expanding aliases, {failure.Message}.");
+        }
+
+        return target.Node with
+        {
+            Line = LineOf(alias),
+            Column = (int)alias.Start.Column,
+        };
     }
 
     private YamlRow Sequence(Parser parser, int depth)
@@ -251,6 +279,7 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
     /// <summary>The same text again has the same number: keys and most values of manifests repeat in every document.</summary>
     private int NumberOf(string text)
     {
+        _characters += text.Length;
         if (!_numbers.TryGetValue(text, out var number))
         {
             _numbers.Add(text, number = _texts.Count);
@@ -277,6 +306,7 @@ internal sealed class YamlTreeBuilder(string path, int linesBefore, List<YamlNod
     /// <summary>A node that aliases may refer to.</summary>
     /// <param name="Node">The node.</param>
     /// <param name="Weight">Number of nodes in the subtree, aliases followed.</param>
+    /// <param name="Characters">Length of the texts in the subtree, aliases followed.</param>
     /// <param name="Height">Longest way down the subtree, aliases followed; 1 for a scalar.</param>
-    private readonly record struct Anchored(YamlRow Node, int Weight, int Height);
+    private readonly record struct Anchored(YamlRow Node, int Weight, long Characters, int Height);
 }

@@ -54,6 +54,10 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsInternalError { get; init; }
 
+    /// <summary>True if a limit of the scan on steps, CPU time or memory caused the gap. The gate does not pass with such a gap.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOverLimit { get; init; }
+
     /// <summary>Of an autoscaler of the judged environment whose workload is missing: what it offers to other repositories.</summary>
     [JsonIgnore]
     public SharedName? Scale { get; init; }

@@ -93,14 +93,16 @@ public static class FragmentFile
         }
     }
 
+    /// <param name="stream">The file.</param>
+    /// <param name="maxRatio">How many times larger than the file its content may be. No content may be larger than 1 GB.</param>
     /// <exception cref="InvalidDataException">It is no such file, it is cut off, or it is too large.</exception>
-    public static List<StoredFragment> Read(Stream stream)
+    public static List<StoredFragment> Read(Stream stream, double maxRatio = double.PositiveInfinity)
     {
         var packed = new byte[
             stream.Length <= Largest ? stream.Length : throw new InvalidDataException("It is larger than 1 GB.")
         ];
         stream.ReadExactly(packed);
-        var text = Unpack(packed);
+        var text = Unpack(packed, maxRatio);
         var (fragments, start) = (new List<StoredFragment>(), 0);
         do
         {
@@ -117,7 +119,7 @@ public static class FragmentFile
             var lines = length == text.Length ? null : text.Slice(start, length).ToArray();
             try
             {
-                fragments.Add(new(text.Slice(start, head), () => lines ?? Unpack(packed).ToArray()));
+                fragments.Add(new(text.Slice(start, head), () => lines ?? Unpack(packed, maxRatio).ToArray()));
             }
             catch (JsonException problem)
             {
@@ -132,13 +134,18 @@ public static class FragmentFile
     }
 
     /// <summary>It holds until the next call.</summary>
-    private static ReadOnlySpan<byte> Unpack(byte[] packed)
+    private static ReadOnlySpan<byte> Unpack(byte[] packed, double maxRatio)
     {
         using var stream = new GZipStream(new MemoryStream(packed), CompressionMode.Decompress);
         var text = _unpacked ??= new();
         text.ResetWrittenCount();
         while (stream.Read(text.GetSpan(4096)) is > 0 and var count)
         {
+            if (text.WrittenCount + count > maxRatio * packed.Length)
+            {
+                throw new InvalidDataException($"It unpacks to more than {maxRatio:0} times its size (--limit-factor).");
+            }
+
             text.Advance(
                 text.WrittenCount + count <= Largest
                     ? count

@@ -64,7 +64,12 @@ internal sealed record EarlierVersion(Baseline Baseline, string? Commit = null, 
         try
         {
             var control = request with { Settings = earlier };
-            compared = Comparison.AddHidden(compared, Compare(await Scan.RunAsync(control, null, cancellationToken), control));
+            var scanned = await Scan.RunAsync(control, null, cancellationToken);
+            compared = Comparison.AddHidden(compared, Compare(scanned, control));
+            if (scanned.System.Gaps.Any(gap => gap.IsOverLimit))
+            {
+                relaxed.Add("the scan with the earlier settings exceeds a limit, so its findings may be hidden");
+            }
         }
         catch (Exception problem) when (problem is UserError or SettingsException)
         {

@@ -58,6 +58,7 @@ internal static class FleetCommand
             jobs,
             resume,
             scan.Environment,
+            scan.LimitFactor,
             limit,
         };
         command.SetAction(
@@ -72,7 +73,11 @@ internal static class FleetCommand
                 work.WriteNames(all.Select(r => r.Name));
                 var worker = new FleetWorker(
                     work,
-                    parsed.GetValue(scan.Environment) is { } name ? [scan.Environment.Name, name] : [],
+                    [
+                        .. new[] { scan.Environment, scan.LimitFactor }.SelectMany(option =>
+                            parsed.GetValue(option) is { } value ? new[] { option.Name, value } : []
+                        ),
+                    ],
                     parsed.GetValue(limit) ?? UsualSeconds,
                     parsed.GetValue(resume)
                 );

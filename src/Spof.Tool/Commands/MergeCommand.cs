@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Spof.Analysis;
+using Spof.Files;
 using Spof.Linking;
 using Spof.Model.Json;
 using Spof.Tool.Fleets;
@@ -55,6 +56,7 @@ internal static class MergeCommand
                 strict,
                 scan.Now,
                 scan.TimeLimit,
+                scan.LimitFactor,
                 scan.Verbosity,
                 scan.Quiet,
                 scan.NoLogo,
@@ -65,9 +67,11 @@ internal static class MergeCommand
             async (parsed, cancellationToken) =>
             {
                 var targets = outputs.Targets(parsed);
+                var budget = new ScanBudget(LimitFactorOption.GetFactor(parsed, scan.LimitFactor), CurrentProcess.Monitored);
+                using var monitored = budget.Monitor("merging fragments");
                 var (fragments, replacing) = (
-                    FragmentSet.Read(parsed.GetValue(inputs)!),
-                    FragmentSet.Read(parsed.GetValue(changed) ?? [])
+                    FragmentSet.Read(parsed.GetValue(inputs)!, budget),
+                    FragmentSet.Read(parsed.GetValue(changed) ?? [], budget)
                 );
                 var heads = fragments.Values.Concat(replacing.Values).Select(f => f.Head).ToArray();
                 foreach (var (name, fragment) in replacing)
@@ -96,9 +100,10 @@ internal static class MergeCommand
                 );
                 var (drawn, gate) = await TimeLimit.RunAsync(
                     parsed.GetValue(scan.TimeLimit),
-                    limited => Task.FromResult(Answer(limited)),
+                    limited => LargeStack.Start(() => Answer(limited)),
                     cancellationToken
                 );
+                monitored.Dispose();
                 using var reports = drawn;
                 reports.Write(stdout, stderr);
                 if (!scan.IsSilent(parsed) || gate.Code != ExitCode.Passed)

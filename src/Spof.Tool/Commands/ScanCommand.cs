@@ -68,10 +68,13 @@ internal static class ScanCommand
 
                 using var progress = new ProgressLine(stderr, enabled: !isSilent, everyStep: detail == TextDetail.Diagnostic);
                 var scanned = TimeSpan.Zero;
+                var isComplete = false;
                 var (drawn, gate) = await TimeLimit.RunAsync(parsed.GetValue(options.TimeLimit), AnswerAsync, cancellationToken);
                 using var reports = drawn;
                 progress.Clear();
-                if (kept is null)
+
+                // A limit on CPU time or memory may not apply to the next scan.
+                if (kept is null || !isComplete)
                 {
                     WriteAnswer(stdout, stderr);
                 }
@@ -108,8 +111,11 @@ internal static class ScanCommand
                         ? Enum.Parse<FindingLevel>(text, ignoreCase: true)
                         : request.Settings.FailOn ?? FindingLevel.Error;
                     var earlier = await baselines.LoadAsync(parsed, request, limited);
-                    var assessment = await Scan.RunAsync(request, progress, limited);
+                    var budget = request.CreateBudget();
+                    var assessment = await Scan.RunAsync(request, budget, progress, limited);
                     assessment = earlier is null ? assessment : await earlier.CompareAsync(assessment, request, limited);
+                    isComplete = !assessment.System.Gaps.Any(gap => gap.IsOverLimit);
+                    using var monitored = budget.Monitor("preparing the reports");
                     scanned = watch.Elapsed;
                     var judged = Gate.JudgeAssessment(
                         assessment,

@@ -160,6 +160,8 @@ internal sealed class ScanOptions
 
     public Option<int?> TimeLimit { get; } = TimeLimitOption.Create();
 
+    public Option<string?> LimitFactor { get; } = LimitFactorOption.Create();
+
     /// <param name="output">The formats of the command; null for text and JSON.</param>
     /// <param name="names">An optional or repeatable argument that precedes the path; null for none.</param>
     public ScanOptions(FormatOptions? output = null, Argument? names = null)
@@ -213,6 +215,7 @@ internal sealed class ScanOptions
                 Now,
                 Load,
                 TimeLimit,
+                LimitFactor,
                 Verbosity,
                 Quiet,
                 NoLogo,
@@ -250,7 +253,7 @@ internal sealed class ScanOptions
     public NextCommands Next(ParseResult parsed, string? resultFile)
     {
         var path = Input.GetPath(parsed);
-        var options = new[] { Root, Config, Environment, Target, BinaryLog, Now }
+        var options = new[] { Root, Config, Environment, Target, BinaryLog, Now, LimitFactor }
             .Where(o => parsed.GetValue(o) is not null)
             .Select(o => (o.Name, parsed.GetValue(o)))
             .Concat(
@@ -335,6 +338,7 @@ internal sealed class ScanOptions
                 : noConfig ? AcceptedRisks.None
                 : ReadStatements((file, from, upTo) => RisksFile.Load(file, from, upTo, today)),
             Today = today,
+            LimitFactor = LimitFactorOption.GetFactor(parsed, LimitFactor),
             Environment = parsed.GetValue(Environment),
             Target = parsed.GetValue(Target),
             LoadFactor = parsed.GetValue(Load),

@@ -33,11 +33,10 @@ internal static class FragmentScan
             FragmentVersion = FragmentHead.Layout,
             Commit = content.Commit,
         };
-        var open = await Scan.ReadOpenAsync(request, progress, cancellationToken);
-        var found = SystemAnalyzer.Analyse(
-            open.System,
-            new AnalysisOptions { Availability = false, Advice = false },
-            cancellationToken
+        var budget = request.CreateBudget();
+        var open = await Scan.ReadOpenAsync(request, budget, progress, cancellationToken);
+        var found = budget.Run("analyzing the system", () =>
+            SystemAnalyzer.Analyse(open.System, new AnalysisOptions { Availability = false, Advice = false }, cancellationToken)
         );
         var judged = SystemAnalyzer.JudgeBySettings(found, request.Settings, request.Risks, request.Today);
 

@@ -1,3 +1,4 @@
+using Spof.Files;
 using Spof.Model.Json;
 
 namespace Spof.Tool.Fleets;
@@ -6,10 +7,12 @@ namespace Spof.Tool.Fleets;
 internal static class FragmentSet
 {
     /// <exception cref="UserError">A path does not exist, or two fragments of one repository differ.</exception>
-    public static Dictionary<string, StoredFragment> Read(IEnumerable<string> paths)
+    public static Dictionary<string, StoredFragment> Read(IEnumerable<string> paths, ScanBudget budget)
     {
         var all = new Dictionary<string, StoredFragment>(StringComparer.Ordinal);
-        foreach (var same in paths.SelectMany(InPath).GroupBy(f => f.Head.Repository, StringComparer.Ordinal))
+        foreach (
+            var same in paths.SelectMany(path => InPath(path, budget)).GroupBy(f => f.Head.Repository, StringComparer.Ordinal)
+        )
         {
             // An attempt that failed gives way to one that did not.
             var read = same.Where(f => f.Head.Error is null).ToArray();
@@ -39,11 +42,11 @@ internal static class FragmentSet
         }
     }
 
-    private static IEnumerable<StoredFragment> InPath(string path)
+    private static IEnumerable<StoredFragment> InPath(string path, ScanBudget budget)
     {
         if (!Directory.Exists(path))
         {
-            return File.Exists(path) ? InFile(path, null) : throw new UserError($"The path '{path}' does not exist.");
+            return File.Exists(path) ? InFile(path, null, budget) : throw new UserError($"The path '{path}' does not exist.");
         }
 
         // The folder of a fleet says which repositories there are to be, also where a worker has died before it came to them.
@@ -51,28 +54,30 @@ internal static class FragmentSet
         return work.Names() is { } names
             ? names.SelectMany(name =>
                 File.Exists(work.FragmentOf(name))
-                    ? InFile(work.FragmentOf(name), name)
+                    ? InFile(work.FragmentOf(name), name, budget)
                     : [Failed(name, "its scan has not finished")]
             )
             : Directory
                 .EnumerateFiles(path, "*" + FragmentFile.Extension)
-                .SelectMany(file => InFile(file, null))
+                .SelectMany(file => InFile(file, null, budget))
                 .Concat(
                     Directory
                         .EnumerateDirectories(path)
                         .Where(folder => new DirectoryInfo(folder).LinkTarget is null)
-                        .SelectMany(InPath)
+                        .SelectMany(folder => InPath(folder, budget))
                 );
     }
 
     /// <param name="path">The file.</param>
     /// <param name="name">Its repository, where its place tells that; else it is called after the file.</param>
-    private static List<StoredFragment> InFile(string path, string? name)
+    /// <param name="budget">The budget of the merge.</param>
+    private static List<StoredFragment> InFile(string path, string? name, ScanBudget budget)
     {
         try
         {
-            using var stream = Files.RegularFile.OpenRead(NamedPath.Check(path));
-            return FragmentFile.Read(stream);
+            using var stream = RegularFile.OpenRead(NamedPath.Check(path));
+            budget.AddInput(stream.Name, stream.Length);
+            return FragmentFile.Read(stream, budget.MaxUnpackRatio);
         }
         catch (Exception problem) when (problem is InvalidDataException or IOException or UnauthorizedAccessException)
         {

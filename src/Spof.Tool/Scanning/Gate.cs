@@ -34,6 +34,14 @@ internal static class Gate
             );
         }
 
+        if (failOn != FindingLevel.None && assessment.System.Gaps.FirstOrDefault(g => g.IsOverLimit) is { } stopped)
+        {
+            return new GateResult(
+                ExitCode.Incomplete,
+                $"inconclusive: {SafeText.MakeSafe(stopped.At.Path)} exceeds a limit of the scan (--limit-factor)"
+            );
+        }
+
         var judged = assessment.System.JudgedTargets.ToArray();
         if (NothingToAnalyse.Because(assessment.System, judged, asked) is { } reason)
         {

@@ -1,5 +1,6 @@
 using Spof.Analysis;
 using Spof.Code;
+using Spof.Files;
 using Spof.Linking;
 using Spof.Manifests;
 
@@ -8,39 +9,57 @@ namespace Spof.Tool.Scanning;
 /// <summary>Drives the one flow: read code and manifests side by side, link, analyse, judge.</summary>
 internal static class Scan
 {
+    /// <summary>Runs a scan with a budget of its own.</summary>
+    public static Task<Assessment> RunAsync(
+        ScanRequest request,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    ) => RunAsync(request, request.CreateBudget(), progress, cancellationToken);
+
+    /// <summary>Runs a scan with a new budget that the caller continues to use, for example for the reports.</summary>
     public static async Task<Assessment> RunAsync(
         ScanRequest request,
+        ScanBudget budget,
         IProgress<CodeProgress>? progress,
         CancellationToken cancellationToken
     )
     {
-        var system = await ReadAsync(request, progress, Linker.Link, linked => linked, cancellationToken);
-        var assessment = SystemAnalyzer.Analyse(
-            system,
-            new AnalysisOptions { MaxOrder = request.MaxOrder, LoadFactor = request.LoadFactor },
-            cancellationToken
-        );
-        return SystemAnalyzer.JudgeBySettings(assessment, request.Settings, request.Risks, request.Today);
+        var system = await ReadAsync(request, budget, progress, Linker.Link, linked => linked, cancellationToken);
+        return budget.Run("analyzing the system", () =>
+        {
+            var assessment = SystemAnalyzer.Analyse(
+                system,
+                new AnalysisOptions { MaxOrder = request.MaxOrder, LoadFactor = request.LoadFactor },
+                cancellationToken
+            );
+            return SystemAnalyzer.JudgeBySettings(assessment, request.Settings, request.Risks, request.Today);
+        });
     }
 
     /// <summary>Reads a repository, and links it as one part of a larger system.</summary>
     public static Task<OpenSystem> ReadOpenAsync(
         ScanRequest request,
+        ScanBudget budget,
         IProgress<CodeProgress>? progress,
         CancellationToken cancellationToken
-    ) => ReadAsync(request, progress, Linker.LinkOpen, linked => linked.System, cancellationToken);
+    ) => ReadAsync(request, budget, progress, Linker.LinkOpen, linked => linked.System, cancellationToken);
 
     /// <summary>Reads and links. What was read stays behind here: of a large system it would fill the memory beside the answer.</summary>
     private static async Task<T> ReadAsync<T>(
         ScanRequest request,
+        ScanBudget budget,
         IProgress<CodeProgress>? progress,
         Func<CodeModel, ManifestModel, LinkOptions, T> link,
         Func<T, SystemModel> systemOf,
         CancellationToken cancellationToken
     )
     {
-        var manifests = Task.Run(() => ManifestReader.Read(ManifestOptions(request), cancellationToken), cancellationToken);
-        var code = await ReadCodeAsync(request, progress, cancellationToken);
+        using var monitored = budget.Monitor("reading the files");
+        var manifests = Task.Run(
+            () => ManifestReader.Read(ManifestOptions(request, budget), cancellationToken),
+            cancellationToken
+        );
+        var code = await ReadCodeAsync(request, budget, progress, cancellationToken);
         var declared = await manifests;
         if (declared.UnusedStatements is [var unused, ..])
         {
@@ -55,7 +74,8 @@ internal static class Scan
             Environment = request.Environment,
             JudgedTarget = request.Target,
         };
-        var linked = InternalErrors.RunPhase("linking code and manifests", () => link(code, declared, options));
+        const string Linking = "linking code and manifests";
+        var linked = budget.Run(Linking, () => InternalErrors.RunPhase(Linking, () => link(code, declared, options)));
         var system = systemOf(linked);
         return request.Target is { } target && system.Targets.All(t => t.Role != TargetRole.Judged)
             ? throw new UserError(
@@ -95,13 +115,14 @@ internal static class Scan
 
     private static async Task<CodeModel> ReadCodeAsync(
         ScanRequest request,
+        ScanBudget budget,
         IProgress<CodeProgress>? progress,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return await new CodeReader().ReadAsync(CodeOptions(request), progress, cancellationToken);
+            return await new CodeReader().ReadAsync(CodeOptions(request, budget), progress, cancellationToken);
         }
         catch (InvalidDataException e) when (request.BinaryLog is not null)
         {
@@ -109,10 +130,11 @@ internal static class Scan
         }
     }
 
-    private static ManifestReaderOptions ManifestOptions(ScanRequest request) =>
+    private static ManifestReaderOptions ManifestOptions(ScanRequest request, ScanBudget budget) =>
         new()
         {
             Root = request.Folder,
+            Budget = budget,
             Environment = request.Environment ?? request.Settings.Environment ?? "Production",
             ChecksWorkloads = request.Settings.Rules.Any(rule =>
                 rule.Level > FindingLevel.None
@@ -123,10 +145,11 @@ internal static class Scan
             Exclude = request.Settings.Exclude,
         };
 
-    private static CodeReaderOptions CodeOptions(ScanRequest request) =>
+    private static CodeReaderOptions CodeOptions(ScanRequest request, ScanBudget budget) =>
         new()
         {
             RootPath = request.Root,
+            Budget = budget,
             FolderPath = request.Folder,
             TargetPath = request.ProjectFile,
             IsExact = request.IsExact,

@@ -20,6 +20,9 @@ internal sealed record ScanRequest
 
     public required SpofSettings Settings { get; init; }
 
+    /// <summary>Multiplies the limits on steps, CPU time and memory; positive infinity removes them.</summary>
+    public double LimitFactor { get; init; } = 1;
+
     /// <summary>Risks that someone took.</summary>
     public AcceptedRisks Risks { get; init; } = AcceptedRisks.None;
 
@@ -57,6 +60,9 @@ internal sealed record ScanRequest
 
     /// <summary>The scanned folder as seen from the root, with a trailing slash; empty for the root itself.</summary>
     public string Prefix => Folder == Root ? "" : Path.GetRelativePath(Root, Folder).Replace('\\', '/') + "/";
+
+    /// <summary>Creates the budget for one scan.</summary>
+    public ScanBudget CreateBudget() => new(LimitFactor, CurrentProcess.Monitored);
 
     /// <summary>The text of a scanned file; null for one that is not there.</summary>
     public string? ReadFile(string relativePath) =>

@@ -63,9 +63,5 @@ internal static class TimeLimit
         watch.Start();
     }
 
-    private static void EndProcess(TimeLimitReached reached)
-    {
-        Console.Error.WriteLine($"{(Console.IsErrorRedirected ? "" : "\r\u001b[K")}spof: {reached.Message}");
-        Environment.Exit((int)ExitCode.Cancelled);
-    }
+    private static void EndProcess(TimeLimitReached reached) => CurrentProcess.Exit(ExitCode.Cancelled, reached.Message);
 }

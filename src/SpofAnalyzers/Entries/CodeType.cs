@@ -103,7 +103,9 @@ internal sealed class CodeType : IEquatable<CodeType>
             _hash = Declared?.GetHashCode() ?? Name.GetHashCode();
             foreach (var argument in Arguments)
             {
-                _hash = (_hash * 31) + argument.GetHashCode();
+                // Not linear: List<T[]> and List<T>[] would have the same hash code.
+                _hash = (_hash + argument.GetHashCode()) * -1521134295;
+                _hash ^= _hash >> 15;
             }
         }
 

@@ -5,8 +5,10 @@ internal static class EntryFacts
 {
     /// <param name="code">All source that runs in the program.</param>
     /// <param name="own">Of it, the source of the project that is the program.</param>
-    public static IReadOnlyList<EntryFact> Extract(ProgramCode code, IReadOnlyList<SyntaxTree> own)
+    /// <param name="graph">An empty graph of that source, which receives the calls; null for one with the default limit.</param>
+    public static IReadOnlyList<EntryFact> Extract(ProgramCode code, IReadOnlyList<SyntaxTree> own, WorkGraph? graph = null)
     {
+        graph ??= new WorkGraph(code, WorkGraph.DefaultSteps);
         var work = new EntryWork(code);
         var authentication = new Authentication(code, work);
         var authorization = new Authorization(code, work, authentication);
@@ -33,7 +35,6 @@ internal static class EntryFacts
                     e.Form is EntryForm.Route or EntryForm.Health ? e with { Name = RouteText.NameToShow(e.Name, segments) } : e
                 ),
         ];
-        var graph = new WorkGraph(code);
         var isCutOff = !graph.Follow(entries);
 
         // Before the others: the settings that they ask must not crowd out those of the entries.

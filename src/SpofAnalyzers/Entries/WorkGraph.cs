@@ -4,15 +4,25 @@ namespace SpofAnalyzers.Entries;
 /// All work that some entries lead to, each piece read once however many entries pass it, and what each piece needs in the end. The cost grows with
 /// the code, not with entries times dependencies.
 /// </summary>
-internal sealed class WorkGraph(ProgramCode code)
+/// <param name="code">All source that runs in the program.</param>
+/// <param name="maxSteps">The limit on steps. A generic method costs steps once for each list of type arguments that it is called with.</param>
+internal sealed class WorkGraph(ProgramCode code, long maxSteps)
 {
-    /// <summary>More than a large program has; what lies behind is not followed.</summary>
-    private const int MaxWork = 100_000;
+    /// <summary>The limit outside of a scan, where no budget sets one. It is more than a large program needs.</summary>
+    public const long DefaultSteps = 10_000_000;
+
+    private const int StepsOfWork = 20;
+    private const int StepsOfLink = 10;
+    private const int CharactersAStep = 16;
 
     private readonly WorkLinks _reader = new(code);
     private readonly Dictionary<Work, WorkNode> _nodes = [];
     private readonly List<(WorkNode From, Link Link)> _asking = [];
     private bool _isMarked;
+    private long _steps;
+
+    /// <summary>True if the limit on steps left some calls unread.</summary>
+    public bool IsCutOff { get; private set; }
 
     /// <summary>The types of ours whose code is among the work, or that are made for it.</summary>
     public HashSet<Identity> Types { get; } = [];
@@ -27,14 +37,16 @@ internal sealed class WorkGraph(ProgramCode code)
             NodeOf(work, open);
         }
 
-        while (open.Count > 0 && _nodes.Count - open.Count < MaxWork)
+        while (open.Count > 0 && _steps < maxSteps)
         {
             var node = open.Dequeue();
             var work = node.Work;
+            _steps += StepsOfWork + ((work.Body?.Code.Span.Length ?? 0) / CharactersAStep);
             Types.Add(new((work.Made ?? work.Body?.This)?.Declared));
             Types.Add(new(work.Body?.Owner?.Declared));
             foreach (var link in _reader.Read(work))
             {
+                _steps += StepsOfLink;
                 if (link.When != SettingChoice.Never)
                 {
                     var next = link.Next is null ? null : NodeOf(link.Next, open);
@@ -44,7 +56,8 @@ internal sealed class WorkGraph(ProgramCode code)
             }
         }
 
-        return open.Count == 0 && _nodes.Count <= MaxWork;
+        IsCutOff |= open.Count > 0;
+        return !IsCutOff;
     }
 
     /// <summary>What the given work needs, the strongest way to each dependency, in the order of their ids; where a setting decides about a stronger one, that too.</summary>

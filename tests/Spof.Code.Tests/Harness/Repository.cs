@@ -104,6 +104,7 @@ internal sealed class Repository : IDisposable
         string? binaryLog = null,
         string? cache = null,
         bool restores = false,
+        Files.ScanBudget? budget = null,
         CancellationToken cancellationToken = default
     ) =>
         new CodeReader().ReadAsync(
@@ -118,6 +119,7 @@ internal sealed class Repository : IDisposable
                 BinaryLog = binaryLog,
                 CacheFolder = cache,
                 Restores = restores,
+                Budget = budget,
                 PackageFolders = [Packages],
             },
             progress: null,
@@ -137,7 +139,7 @@ internal sealed class Repository : IDisposable
         var packages = new PackageFolders([Packages]);
         var resolver = new ReferenceResolver(root, new FrameworkAssemblies(SdkLocation.Folders(), packages.Paths), packages);
         reading.References = resolver.Resolve(reading.File, referenced);
-        reading.Sources = new SourceSet(root).Parse(reading.File, CancellationToken.None);
+        reading.Sources = new SourceSet(root, new()).Parse(reading.File, CancellationToken.None);
         reading.Compile([]);
         return reading.Compilation!;
     }

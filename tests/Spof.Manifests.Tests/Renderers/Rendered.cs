@@ -19,7 +19,7 @@ internal sealed record Rendered(List<Value> Objects, List<Gap> Gaps)
 
     public static Rendered ByUs(FileSet files, string folder, StatedDeployments? stated = null)
     {
-        var rendering = new Rendering(new(files, "Production") { Stated = stated ?? new() }, "test");
+        var rendering = new Rendering(new(files, "Production") { Stated = stated ?? new() }, "test", new("test", 1));
         return new(
             Chart.IsAt(folder, files)
                 ? new HelmRenderer(new("demo", null, Value.Null), rendering).Render(folder)

@@ -67,7 +67,7 @@ public sealed class InternalErrorTests
     {
         var reading = new ManifestReading(new FileSet(".", [], 0), "Production");
 
-        new Rendering(reading, "Helm").Try(Unit, () => throw new KeyNotFoundException(Secret));
+        new Rendering(reading, "Helm", Unit).Try(Unit, () => throw new KeyNotFoundException(Secret));
         new Evaluation(reading, new(), "Bicep", Unit).Try(null, () => throw new KeyNotFoundException(Secret));
 
         var gaps = reading.ToModel().Gaps;
@@ -85,7 +85,7 @@ public sealed class InternalErrorTests
         Assert.Throws<OperationCanceledException>(() =>
             Read(tree, new FaultyFormat(new OperationCanceledException(), failsEarly: true))
         );
-        Assert.Throws<OperationCanceledException>(() => new Rendering(reading, "Helm").Try(Unit, Cancel));
+        Assert.Throws<OperationCanceledException>(() => new Rendering(reading, "Helm", Unit).Try(Unit, Cancel));
         Assert.Throws<OperationCanceledException>(() => new Evaluation(reading, new(), "Bicep", Unit).Try(null, Cancel));
 
         static void Cancel() => throw new OperationCanceledException();

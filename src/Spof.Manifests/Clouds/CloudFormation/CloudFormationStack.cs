@@ -223,7 +223,7 @@ internal sealed partial class CloudFormationStack
     private IEnumerable<Entry> Entries(YamlNode? mapping, Scope? scope) =>
         (mapping?.Entries ?? []).SelectMany(entry =>
         {
-            _evaluation.Budget.Spend(5);
+            _evaluation.Budget.Spend(25);
             if (
                 !entry.Key.StartsWith("Fn::ForEach::", StringComparison.Ordinal)
                 || entry.Value.Items is not [var name, var source, var body]

@@ -153,14 +153,12 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
             "regex" => Matches(a).First(),
             "regexall" => Value.ListOf(Matches(a)),
             "replace" when a[1].String is ['/', .. var pattern, '/'] => Templates
-                .GoRegex.Parse(pattern)
-                .Replace(a[0].String, match => Walked(match.Result(a[2].String)).String),
+                .GoRegex.Prepare(pattern, a[0].String, evaluation.Budget)
+                .Replace(a[0].String, match =>
+                    Walked(Templates.GoRegex.Substitute(match, a[2].String, a[0].String, evaluation.Budget)).String
+                ),
             "replace" => evaluation.Replace(a[0].String, a[1].String, a[2].String),
-            "split" => Value.ListOf(
-                (a[0].String == "" ? Characters(a[1]) : a[1].String.Split(a[0].String)).Select(part =>
-                    evaluation.Symbols.ByMarks(new(part, a[1].At))
-                )
-            ),
+            "split" => Value.ListOf(Split(a[1], a[0].String).Select(part => evaluation.Symbols.ByMarks(new(part, a[1].At)))),
             "startswith" => a[0].String.StartsWith(a[1].String, StringComparison.Ordinal),
             "strcontains" => a[0].String.Contains(a[1].String, StringComparison.Ordinal),
             "strrev" => string.Concat(Characters(a[0]).Reverse()),
@@ -238,10 +236,20 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
             : throw Operands.Wanted($"a range of at most {MaxRange} numbers");
     }
 
+    private IEnumerable<string> Split(Value text, string separator)
+    {
+        evaluation.Budget.SpendOnSplit(text.String, separator);
+        return separator == "" ? Characters(text) : text.String.Split(separator);
+    }
+
     /// <summary>Each as its text; where the pattern has groups, as a list or a map of those.</summary>
     private IEnumerable<Value> Matches(Value[] a) =>
         Templates
-            .GoRegex.Matches(Templates.GoRegex.Parse(a[0].String), a[1].String)
+            .GoRegex.Matches(
+                Templates.GoRegex.Prepare(a[0].String, a[1].String, evaluation.Budget),
+                a[1].String,
+                evaluation.Budget
+            )
             .Select(match =>
                 match
                     .Groups.Values.Select(group =>

@@ -165,7 +165,9 @@ internal static partial class ArgoCd
             );
         var values = HelmValues.Overlay([
             rendering.ValuesIn("", paths),
-            .. helm["valuesObject"].IsNull ? YamlConversion.Parse(helm["values"], isHelm: true) : [helm["valuesObject"]],
+            .. helm["valuesObject"].IsNull
+                ? YamlConversion.Parse(helm["values"], rendering.Budget, isHelm: true)
+                : [helm["valuesObject"]],
         ]);
         helm["parameters"]
             .Items.ForEach(p => HelmValues.Set(values, p["name"].Text ?? "", p["value"], p["forceString"].Data is true));
@@ -201,7 +203,10 @@ internal static partial class ArgoCd
             )
         select HelmValues.Overlay([
             application,
-            .. YamlConversion.Parse(new TemplateEngine(rendering.Budget).RenderText(set["templatePatch"], parameters)),
+            .. YamlConversion.Parse(
+                new TemplateEngine(rendering.Budget).RenderText(set["templatePatch"], parameters),
+                rendering.Budget
+            ),
         ]) with
         {
             At = application.At,

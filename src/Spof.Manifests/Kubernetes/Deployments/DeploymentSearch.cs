@@ -263,7 +263,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
                 {
                     "HelmRelease" => [new Flux(item, beside, _settings, _files).Release()],
                     "Kustomization" => new Flux(item, beside, _settings, _files).Overlay(rendering),
-                    "Config" => Skaffold.DeploymentsOf(item, _files),
+                    "Config" => Skaffold.DeploymentsOf(item, rendering),
                     _ => ArgoCd.DeploymentsOf(item, rendering),
                 });
         }
@@ -277,7 +277,10 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         Func<Rendering, IEnumerable<Deployment>> chosen
     )
     {
-        var (rendering, choice) = (new Rendering(reading, tool), tool is "Argo CD" or "Flux" ? Choice.Controller : Choice.Tool);
+        var (rendering, choice) = (
+            new Rendering(reading, tool, at),
+            tool is "Argo CD" or "Flux" ? Choice.Controller : Choice.Tool
+        );
         rendering.Try(at, () =>
         {
             foreach (var deployment in chosen(rendering))
@@ -298,7 +301,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
 
     private void Render(Deployment deployment, SourcePosition at, Choice choice, RenderedDeployment? parent)
     {
-        var rendering = new Rendering(reading, deployment.Format);
+        var rendering = new Rendering(reading, deployment.Format, at);
         var objects = new List<Value>();
         rendering.Try(at, () => objects.AddRange(deployment.Render(rendering)));
         string[] hints =

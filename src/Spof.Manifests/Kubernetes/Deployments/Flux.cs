@@ -106,7 +106,7 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
         var taken = _spec["valuesFrom"].Items.Select(r => (Path: r["targetPath"].Text, Text: TextOf(r))).ToList();
         var values = HelmValues.Overlay([
             ofFiles,
-            .. taken.Where(t => t.Path is null).SelectMany(t => YamlConversion.Parse(t.Text, isHelm: true)),
+            .. taken.Where(t => t.Path is null).SelectMany(t => YamlConversion.Parse(t.Text, rendering.Budget, isHelm: true)),
             _spec["values"],
         ]);
         taken.FindAll(t => t is { Path: not null, Text.IsNull: false }).ForEach(t => HelmValues.Set(values, t.Path!, t.Text));

@@ -188,7 +188,7 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? gi
     private static Value Evaluate(Value text, Value context, Rendering own) =>
         HelmValues.Overlay(
             YamlConversion
-                .Parse(new TemplateEngine(own.Budget).RenderText(text, own.Budget.Walk(context).Copy()), isHelm: true)
+                .Parse(new TemplateEngine(own.Budget).RenderText(text, own.Budget.Copy(context)), own.Budget, isHelm: true)
                 .Select(d => own.Budget.Walk(d))
         );
 }

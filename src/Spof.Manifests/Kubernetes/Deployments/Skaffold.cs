@@ -11,13 +11,14 @@ internal static class Skaffold
 {
     private static readonly string[] Stages = ["manifests", "deploy"];
 
-    public static IEnumerable<Deployment> DeploymentsOf(Value configuration, FileSet files)
+    public static IEnumerable<Deployment> DeploymentsOf(Value configuration, Rendering rendering)
     {
+        var files = rendering.Files;
         var folder = RootedPath.Folder(configuration.At!.Path);
         return OfStages(configuration, folder, files)
             .Concat(
                 from profile in configuration["profiles"].Items
-                let changed = WithProfile(configuration, profile)
+                let changed = WithProfile(configuration, profile, rendering.Budget)
                 where !Stages.All(stage => changed[stage].IsSameAs(configuration[stage]))
                 from deployment in OfStages(changed, folder, files)
                 select deployment with
@@ -27,15 +28,15 @@ internal static class Skaffold
             );
     }
 
-    private static Value WithProfile(Value configuration, Value profile)
+    private static Value WithProfile(Value configuration, Value profile, Budget budget)
     {
-        var changed = HelmValues.Overlay(configuration, profile);
+        var changed = HelmValues.Overlay(budget.Walk(configuration), profile);
         foreach (
             var patch in profile["patches"]
                 .Items.Where(p => p["from"].IsNull && Stages.Contains(p["path"].Text?.Split('/').ElementAtOrDefault(1)))
         )
         {
-            Patches.Apply(changed, HelmValues.Overlay(Value.MapOf(("op", "replace")), patch));
+            Patches.Apply(changed, HelmValues.Overlay(Value.MapOf(("op", "replace")), patch), budget);
         }
 
         return changed;

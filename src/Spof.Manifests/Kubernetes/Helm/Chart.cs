@@ -88,7 +88,7 @@ internal sealed class Chart
         var path = RootedPath.Join(Folder, name);
         return _packed is null ? _rendering.Open(_rendering.Files.Real(path))
             : _packed.TryGetValue(path, out var bytes) && new StreamReader(new MemoryStream(bytes)).ReadToEnd() is var text
-                ? new(path, text, () => text)
+                ? new(path, text, () => text, _rendering.Budget)
             : null;
     }
 

@@ -120,10 +120,11 @@ internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
             first += count;
             if (!string.IsNullOrWhiteSpace(text))
             {
-                rendering.Budget.Spend(text.Length / 4);
                 rendering.Try(template.Start, () =>
                     _objects.AddRange(
-                        YamlConversion.Parse(document).SelectMany(o => ObjectValues.ObjectsIn(rendering.Budget.Walk(o)))
+                        YamlConversion
+                            .Parse(document, rendering.Budget)
+                            .SelectMany(o => rendering.PayForObjects(rendering.Budget.Walk(o)))
                     )
                 );
             }

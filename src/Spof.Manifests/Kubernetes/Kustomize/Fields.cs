@@ -39,23 +39,27 @@ internal static partial class Fields
         );
 
     /// <summary>Every map of an object with the key that it, or its list, stands under.</summary>
-    public static void VisitMaps(Value node, Action<string, Value> visit, string key = "")
+    /// <returns>The number of values that it passed.</returns>
+    public static int VisitMaps(Value node, Action<string, Value> visit, string key = "")
     {
+        var count = 1;
         if (node.Map is { } map)
         {
             visit(key, node);
             foreach (var (inner, value) in map)
             {
-                VisitMaps(value, visit, inner);
+                count += VisitMaps(value, visit, inner);
             }
         }
         else if (node.Data is List<Value> items)
         {
             foreach (var item in items)
             {
-                VisitMaps(item, visit, key);
+                count += VisitMaps(item, visit, key);
             }
         }
+
+        return count;
     }
 
     private static List<Field> Follow(Value node, string[] steps, Func<Field, string, IEnumerable<Field>> next) =>

@@ -66,7 +66,7 @@ internal sealed class Generators(Value kustomization, string folder, List<Resour
             && kustomization["generatorOptions"]["disableNameSuffixHash"].Data is not true;
         if (entry["behavior"].Text is not ("merge" or "replace"))
         {
-            resources.Add(new(made) { NeedsHash = hashes });
+            resources.Add(new(made, rendering.Budget) { NeedsHash = hashes });
             return;
         }
 
@@ -109,7 +109,7 @@ internal sealed class Generators(Value kustomization, string folder, List<Resour
                 chart is null
                     ? AbsentChart.StandIn(entry["name"], name, release)
                     : new HelmRenderer(release, rendering).Render(chart)
-            ).Select(o => new Resource(o))
+            ).Select(o => new Resource(o, rendering.Budget))
         );
     }
 

@@ -82,7 +82,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
     /// <param name="given">Objects that it starts with.</param>
     public List<Value> Build(Value kustomization, string folder, IEnumerable<Value>? given = null)
     {
-        var resources = (given ?? []).Select(o => new Resource(o)).ToList();
+        var resources = (given ?? []).Select(o => new Resource(o, rendering.Budget)).ToList();
         Accumulate(kustomization, folder, resources);
         rendering.Try(kustomization.At!, () =>
         {
@@ -141,7 +141,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         {
             foreach (
                 var plugIn in entry.Text?.Contains('\n') == true
-                    ? YamlConversion.Parse(entry)
+                    ? YamlConversion.Parse(entry, rendering.Budget)
                     : Load(entry, folder, [], ifAbsent: GapKind.Error).ConvertAll(r => r.Node)
             )
             {
@@ -161,7 +161,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
             {
                 rendering.Try(entry.At ?? kustomization.At!, () =>
                 {
-                    rendering.Budget.Spend(100 + (resources.Count / 10));
+                    rendering.Budget.Spend(100 + resources.Count);
                     step(entry with { At = entry.At ?? kustomization.At });
                 });
             }
@@ -191,7 +191,9 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         var path = RootedPath.Resolve(folder, entry.Text ?? "") is { } written ? rendering.Files.Real(written) : null;
         if (rendering.Open(path) is { } objects)
         {
-            resources.AddRange(rendering.Documents(objects).SelectMany(ObjectValues.ObjectsIn).Select(o => new Resource(o)));
+            resources.AddRange(
+                rendering.Documents(objects).SelectMany(rendering.PayForObjects).Select(o => new Resource(o, rendering.Budget))
+            );
         }
         else if (path is null && entry.Text?.StartsWith("..", StringComparison.Ordinal) == true)
         {
@@ -272,7 +274,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
             .Where(resource.IsSelectedBy)
             .SelectMany(spec => Fields.BySpec(resource.Node, spec["path"].Text ?? ""))
             .ToList();
-        Fields.VisitMaps(
+        resource.VisitMaps(
             resource.Node.Group.Contains('.') && resource.Kind != "Ingress" ? resource.Node["metadata"] : resource.Node,
             (under, map) =>
                 places.AddRange(

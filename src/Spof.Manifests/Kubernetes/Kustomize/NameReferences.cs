@@ -37,14 +37,14 @@ internal static class NameReferences
     public static void Update(List<Resource> resources, IEnumerable<Value> configured)
     {
         var renamed = resources
-            .SelectMany(r => r.Earlier.Where(id => id.Name != r.Node.Name), (r, id) => (Old: (r.Kind, id.Name), r.Node))
+            .SelectMany(r => r.ListIds().Where(id => id.Name != r.Node.Name), (r, id) => (Old: (r.Kind, id.Name), r.Node))
             .ToLookup(r => r.Old, r => r.Node);
         var present = resources.Select(r => (r.Kind, r.Node.Name, r.Node.Namespace)).ToHashSet();
         foreach (var resource in renamed.Count == 0 ? [] : resources)
         {
             if (!resource.Node.Group.Contains('.') || resource.Kind == "Ingress")
             {
-                Fields.VisitMaps(resource.Node, (under, map) =>
+                resource.VisitMaps(resource.Node, (under, map) =>
                 {
                     foreach (var (_, key, kind) in BuiltIn[under])
                     {

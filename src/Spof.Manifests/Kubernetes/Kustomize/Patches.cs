@@ -8,12 +8,12 @@ internal static class Patches
     private const string Directive = "$patch";
 
     /// <exception cref="EvaluationException">A path leads nowhere, or a test fails.</exception>
-    public static void Apply(Value target, Value operation)
+    public static void Apply(Value target, Value operation, Budget budget)
     {
-        var (name, value) = (operation["op"].Text, operation["value"].Copy());
+        var (name, value) = (operation["op"].Text, budget.Copy(operation["value"]));
         if (name is "move" or "copy")
         {
-            value = Change(target, operation["from"], name == "move" ? "remove" : "test", value).Copy();
+            value = budget.Copy(Change(target, operation["from"], name == "move" ? "remove" : "test", value));
         }
 
         var before = Change(target, operation["path"], name is "move" or "copy" ? "add" : name, value);

@@ -58,7 +58,7 @@ internal sealed class Transformers(
 
                 // Kustomize keeps notes of its own in the annotations, so that a patch always finds them there.
                 target.Node.Section("metadata").Section("annotations");
-                patch.Items.ForEach(operation => Patches.Apply(rendering.Budget.Walk(target.Node), operation));
+                patch.Items.ForEach(operation => Patches.Apply(rendering.Budget.Walk(target.Node), operation, rendering.Budget));
             }
         }
     }
@@ -121,7 +121,7 @@ internal sealed class Transformers(
         var images = Configured("images");
         foreach (var resource in resources.Where(r => r.Kind != "CustomResourceDefinition"))
         {
-            Fields.VisitMaps(resource.Node, (under, map) =>
+            resource.VisitMaps(resource.Node, (under, map) =>
                 images.AddRange(under is "containers" or "initContainers" ? [Field.InMap(map, "image")] : [])
             );
         }
@@ -158,7 +158,7 @@ internal sealed class Transformers(
                 select (field, target["options"]);
             foreach (var (field, options) in places)
             {
-                field.Set(rendering.Budget.Walk(Replaced(field.Value, value, options)));
+                field.Set(rendering.Budget.Copy(Replaced(field.Value, value, options)));
             }
         }
     }
@@ -171,7 +171,8 @@ internal sealed class Transformers(
             return YamlConversion.Parse(
                 !entry["patch"].IsNull || entry.Text?.Contains(": ", StringComparison.Ordinal) == true
                     ? entry["patch"].Or(entry)
-                    : TextOf(entry["path"].Or(entry))
+                    : TextOf(entry["path"].Or(entry)),
+                rendering.Budget
             );
         }
         catch (EvaluationException)
@@ -195,7 +196,7 @@ internal sealed class Transformers(
     {
         if (value.Text is not { } text)
         {
-            return value.Copy();
+            return value;
         }
 
         if (options["delimiter"].Text is { } delimiter)
@@ -262,7 +263,7 @@ internal sealed class Transformers(
     }
 
     private void AddPairs(Value pairs, List<Field> maps) =>
-        maps.ForEach(map => map.Set(HelmValues.Overlay(map.Value, rendering.Budget.Walk(pairs))));
+        maps.ForEach(map => map.Set(HelmValues.Overlay(map.Value, rendering.Budget.Copy(pairs))));
 
     private IEnumerable<Field> Metadata(string field, bool withTemplates) =>
         from resource in resources

@@ -1,0 +1,43 @@
+namespace Spof.Files;
+
+/// <summary>
+/// Runs work on a thread whose stack is larger than the base memory limit of a scan. A process cannot recover from a stack overflow, and
+/// the depth of the compiler's recursion depends on the input. The system only reserves the addresses. Stack that is used counts as memory.
+/// </summary>
+internal static class LargeStack
+{
+    private const int Megabyte = 1024 * 1024;
+    private const int SmallestSize = 16 * Megabyte;
+
+    private static readonly int PreferredSize = (Environment.Is64BitProcess ? 2000 : 64) * Megabyte;
+
+    /// <summary>Starts the work on a background thread. The stack is smaller if the system refuses the preferred size.</summary>
+    public static Task<T> Start<T>(Func<T> work)
+    {
+        var result = new TaskCompletionSource<T>();
+        for (var size = PreferredSize; ; size /= 2)
+        {
+            try
+            {
+                new Thread(Run, size) { IsBackground = true, Name = "scan" }.Start();
+                return result.Task;
+            }
+            catch (OutOfMemoryException) when (size > SmallestSize)
+            {
+                // A system without enough memory, or without overcommit, refuses the reservation.
+            }
+        }
+
+        void Run()
+        {
+            try
+            {
+                result.SetResult(work());
+            }
+            catch (Exception exception)
+            {
+                result.SetException(exception);
+            }
+        }
+    }
+}

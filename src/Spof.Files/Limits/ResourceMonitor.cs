@@ -1,0 +1,138 @@
+using System.Globalization;
+using Spof.Model;
+
+namespace Spof.Files;
+
+/// <summary>
+/// Measures the process while a scan has work in progress. A unit is asked to stop when it has used more than the scan has left. The
+/// process ends when the scan exceeds a limit.
+/// </summary>
+/// <param name="process">The process; null to measure nothing.</param>
+/// <param name="getLimits">Returns the current limits.</param>
+internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceUse> getLimits)
+{
+    /// <summary>The name of the limit on CPU time in messages.</summary>
+    public const string CpuTime = "CPU time";
+
+    private const string Memory = "memory";
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
+
+    private readonly Lock _lock = new();
+    private readonly List<MonitoredWork> _running = [];
+    private ResourceUse _last;
+    private double _cpuSeconds;
+    private int _stoppedUnits;
+    private bool _isSampling;
+
+    /// <summary>Monitors work until the result is disposed.</summary>
+    /// <param name="phase">The work, as it follows the word "while".</param>
+    /// <param name="at">The file that is worked on; null for none.</param>
+    /// <param name="canStop">True if the scan can continue without the current unit of this work.</param>
+    public MonitoredWork Start(string phase, SourcePosition? at, bool canStop)
+    {
+        lock (_lock)
+        {
+            if (process is not null && !_isSampling)
+            {
+                (_isSampling, _last) = (true, process.Measure());
+
+                // Not a timer: the threads of the pool can all be busy.
+                new Thread(() => SampleWhileRunning(process)) { IsBackground = true, Name = "scan budget" }.Start();
+            }
+
+            var work = new MonitoredWork(this, canStop);
+            BeginUnit(work, phase, at);
+            _running.Add(work);
+            return work;
+        }
+    }
+
+    /// <summary>Names the next unit of some work, and counts its use from zero.</summary>
+    public void BeginUnit(MonitoredWork work, string phase, SourcePosition? at)
+    {
+        lock (_lock)
+        {
+            (work.Phase, work.At, work.ExceededLimit) = (phase, at, null);
+            (work.CpuSeconds, work.MemoryAtStart) = (0, _last.MemoryBytes);
+        }
+    }
+
+    /// <summary>Stops monitoring some work.</summary>
+    public void End(MonitoredWork work)
+    {
+        lock (_lock)
+        {
+            _running.Remove(work);
+        }
+    }
+
+    private void SampleWhileRunning(IMonitoredProcess measured)
+    {
+        while (true)
+        {
+            Thread.Sleep(Interval);
+            string? failure;
+            lock (_lock)
+            {
+                _isSampling = _running.Count > 0;
+                if (!_isSampling)
+                {
+                    return;
+                }
+
+                failure = Check(measured.Measure());
+            }
+
+            if (failure is not null)
+            {
+                measured.Terminate(failure);
+                return;
+            }
+        }
+    }
+
+    /// <summary>Returns the message that ends the process; null if the scan is within its limits.</summary>
+    private string? Check(ResourceUse now)
+    {
+        var (limits, elapsed) = (getLimits(), now.CpuSeconds - _last.CpuSeconds);
+        (_last, _cpuSeconds) = (now, _cpuSeconds + elapsed);
+
+        // .NET has no portable way to read the CPU time of another thread, so the units share it equally.
+        var units = _running.FindAll(work => work.CanStop);
+        units.ForEach(unit => unit.CpuSeconds += elapsed / units.Count);
+        if (_cpuSeconds > limits.CpuSeconds)
+        {
+            return DescribeFailure($"{limits.CpuSeconds:0} s of {CpuTime}");
+        }
+
+        if (now.MemoryBytes > limits.MemoryBytes)
+        {
+            return DescribeFailure($"{limits.MemoryBytes / 1024 / 1024:0} MB of {Memory}");
+        }
+
+        foreach (var unit in units.Where(unit => unit.ExceededLimit is null))
+        {
+            // Each stopped unit lowers the share of the others, so that many expensive units leave time for the cheap ones.
+            if (unit.CpuSeconds * (1 + _stoppedUnits) > limits.CpuSeconds - _cpuSeconds)
+            {
+                _stoppedUnits++;
+                unit.Stop(CpuTime);
+            }
+            else if (now.MemoryBytes - unit.MemoryAtStart > limits.MemoryBytes - now.MemoryBytes)
+            {
+                unit.Stop(Memory);
+            }
+        }
+
+        return null;
+    }
+
+    private string DescribeFailure(FormattableString limit)
+    {
+        // The most expensive unit, or else the innermost phase.
+        var work = _running.OrderBy(work => work.CpuSeconds).Last();
+        var place = work.At is null ? "" : $" ({work.At.Path})";
+        return $"The scan exceeded its limit of {limit.ToString(CultureInfo.InvariantCulture)} while {work.Phase}{place}. Nothing was written. {ScanBudget.Advice}";
+    }
+}

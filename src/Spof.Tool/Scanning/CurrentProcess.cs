@@ -1,0 +1,25 @@
+using Spof.Files;
+
+namespace Spof.Tool.Scanning;
+
+/// <summary>This process, as the budget of a scan measures and ends it.</summary>
+internal sealed class CurrentProcess : IMonitoredProcess
+{
+    /// <summary>
+    /// Set by the entry point of the tool. It stays null where commands run inside another program, such as a test runner, whose CPU time
+    /// and memory are not those of a scan.
+    /// </summary>
+    public static CurrentProcess? Monitored { get; set; }
+
+    /// <summary>Writes one line to standard error and ends the process. Handlers of process exit still run.</summary>
+    public static void Exit(ExitCode code, string message)
+    {
+        var clearProgress = Console.IsErrorRedirected ? "" : "\r\u001b[K";
+        Console.Error.WriteLine($"{clearProgress}spof: {SafeText.MakeSafe(message, 2000)}");
+        Environment.Exit((int)code);
+    }
+
+    public ResourceUse Measure() => new(Environment.CpuUsage.TotalTime.TotalSeconds, Environment.WorkingSet);
+
+    public void Terminate(string message) => Exit(ExitCode.Failure, message);
+}

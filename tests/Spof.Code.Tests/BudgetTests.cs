@@ -1,0 +1,254 @@
+using System.Runtime.CompilerServices;
+using Spof.Code.Tests.Harness;
+using Spof.Files;
+using Spof.Model;
+using SpofAnalyzers.Entries;
+
+namespace Spof.Code.Tests;
+
+/// <summary>The limits on C# code. A fake process reports CPU time and memory, so no test depends on the machine.</summary>
+public sealed class BudgetTests
+{
+    private const double Megabyte = 1024 * 1024;
+
+    private const string Web =
+        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
+
+    private const string Start = """
+        var app = WebApplication.Create();
+        app.MapGet("/", () => Tree.Count<int>(2));
+        app.Run();
+
+        """;
+
+    private const string PlainRecursion =
+        "static class Tree { public static int Count<T>(int n) => n == 0 ? 1 : Count<T>(n - 1); }";
+
+    private const string GenericRecursion =
+        "static class Tree { public static int Count<T>(int n) => n == 0 ? 1 : Count<Queue<T>>(n - 1) + Count<Stack<T>>(n - 1); }";
+
+    private static readonly SourcePosition Project = new("A/A.csproj", 1);
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Generic_recursion_is_a_gap_of_its_program_only()
+    {
+        using var repository = new Repository()
+            .With("A/A.csproj", Web)
+            .With("A/Program.cs", Start + GenericRecursion)
+            .With("B/B.csproj", Web)
+            .With("B/Program.cs", Start + PlainRecursion);
+
+        var model = await repository.ReadAsync(budget: new(0.01), cancellationToken: Cancellation);
+
+        Assert.Equal(Project.Path, Assert.Single(model.Gaps, gap => gap.IsOverLimit).At.Path);
+        Assert.Equal([true, false], model.Projects.Select(p => p.Entries.Any(entry => !entry.Unknowns.IsEmpty)));
+    }
+
+    [Fact]
+    public async Task A_result_that_was_cut_short_is_not_cached()
+    {
+        using var repository = new Repository().With("A/A.csproj", Web).With("A/Program.cs", Start + GenericRecursion);
+        var cache = Directory.CreateTempSubdirectory("spof-test-");
+
+        var model = await repository.ReadAsync(cache: cache.FullName, budget: new(0.01), cancellationToken: Cancellation);
+
+        var entries = cache.GetFiles("*.json", SearchOption.AllDirectories);
+        cache.Delete(recursive: true);
+        Assert.Contains(model.Gaps, gap => gap.IsOverLimit);
+        Assert.Empty(entries);
+    }
+
+    [Fact]
+    public void Types_that_nest_the_same_names_in_another_order_have_different_hash_codes()
+    {
+        var types = new List<CodeType> { new("int") };
+        for (var level = 0; level < 8; level++)
+        {
+            types = [.. types.SelectMany(type => new CodeType[] { new("Queue", [type]), new("Stack", [type]) })];
+        }
+
+        Assert.InRange(types.Select(type => type.GetHashCode()).Distinct().Count(), 250, 256);
+    }
+
+    [Theory]
+    [InlineData("Deep.cs", "class Deep { int Value = 0", " + 1", "; }")]
+    [InlineData("Deep.cs", "class Deep { void Run(bool a) { ", "if (a) { } else ", "{ } } }")]
+    [InlineData("Deep.razor", "@code { int Value = 0", " + 1", "; }")]
+    public async Task A_syntax_tree_that_is_too_deep_is_a_gap_of_its_file(string file, string start, string link, string end)
+    {
+        foreach (var (count, expected) in new[] { (40, Array.Empty<string>()), (150, [file]) })
+        {
+            using var repository = new Repository()
+                .With("A.csproj", Web)
+                .With("Program.cs", Start + PlainRecursion)
+                .With(file, start + string.Concat(Enumerable.Repeat(link, count)) + end);
+
+            var model = await repository.ReadAsync(budget: new(0.01), cancellationToken: Cancellation);
+
+            Assert.Equal(expected, model.Gaps.Where(gap => gap.IsOverLimit).Select(gap => gap.At.Path));
+            Assert.Contains(model.Projects[0].Entries, entry => entry.Kind == EntryKind.Route);
+        }
+    }
+
+    [Fact]
+    public void Work_has_more_stack_than_a_default_thread()
+    {
+        // 32 MB. The descent stops by itself where the stack is smaller.
+        const int Levels = 2048;
+
+        Assert.Equal(Levels, new ScanBudget().Run("testing", () => Descend(Levels)));
+
+        static int Descend(int levels)
+        {
+            Span<byte> frame = stackalloc byte[16 * 1024];
+            frame.Fill(1);
+            return levels > 0 && RuntimeHelpers.TryEnsureSufficientExecutionStack() ? Descend(levels - 1) + frame[levels] : 0;
+        }
+    }
+
+    [Theory]
+    [InlineData(25, 0, "CPU time")]
+    [InlineData(0, 1000, "memory")]
+    public void A_unit_that_uses_more_than_is_left_is_a_gap_even_if_it_ignores_its_token(int seconds, int megabytes, string limit)
+    {
+        var process = new FakeProcess();
+        var budget = new ScanBudget(1, process);
+        var released = new TaskCompletionSource();
+
+        var gap = budget.RunUnit(
+            Project,
+            "binding",
+            _ =>
+            {
+                process.Use(seconds, megabytes);
+                released.Task.Wait(Cancellation);
+            },
+            Cancellation
+        );
+        var next = budget.RunUnit(new("B/B.csproj", 1), "binding", _ => process.WaitForCheck(), Cancellation);
+        released.SetResult();
+
+        Assert.True(gap is { IsOverLimit: true, IsError: true });
+        Assert.Equal(Project, gap.At);
+        Assert.Contains($"limit on {limit}.", gap.Reason, StringComparison.Ordinal);
+        Assert.Null(next);
+        Assert.False(process.Terminated.Task.IsCompleted);
+    }
+
+    [Theory]
+    [InlineData(1, 0, 15, 700)]
+    [InlineData(1, 10, 90, 1200)]
+    [InlineData(10, 0, 150, 7000)]
+    [InlineData(double.PositiveInfinity, 0, 100_000, 100_000)]
+    public void A_unit_within_its_share_continues(double factor, int inputMegabytes, int seconds, int megabytes)
+    {
+        var process = new FakeProcess();
+        var budget = new ScanBudget(factor, process);
+        budget.AddInput("input", (long)(inputMegabytes * Megabyte));
+
+        var gap = budget.RunUnit(
+            Project,
+            "binding",
+            _ =>
+            {
+                process.Use(seconds, megabytes);
+                process.WaitForCheck();
+            },
+            Cancellation
+        );
+
+        Assert.Null(gap);
+        Assert.False(process.Terminated.Task.IsCompleted);
+    }
+
+    [Theory]
+    [InlineData(60, 0, "55 s of CPU time")]
+    [InlineData(0, 2000, "1700 MB of memory")]
+    public async Task The_process_ends_before_an_input_of_1_MB_takes_60_seconds_or_2_GB(int seconds, int megabytes, string limit)
+    {
+        var process = new FakeProcess();
+        var budget = new ScanBudget(1, process);
+        budget.AddInput("input", (long)Megabyte);
+        budget.AddInput("input", (long)Megabyte);
+        using var outer = budget.Monitor("scanning");
+        using var inner = budget.Monitor("linking");
+
+        process.Use(seconds, megabytes);
+
+        var message = await process.Terminated.Task.WaitAsync(Cancellation);
+        Assert.StartsWith($"The scan exceeded its limit of {limit} while linking.", message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_stopped_unit_that_keeps_running_ends_the_process_and_is_named()
+    {
+        var process = new FakeProcess();
+        var budget = new ScanBudget(1, process);
+        budget.RunUnit(
+            Project,
+            "binding",
+            _ =>
+            {
+                process.Use(25, 0);
+                process.Terminated.Task.Wait(Cancellation);
+            },
+            Cancellation
+        );
+        using var later = budget.Monitor("linking");
+
+        process.Use(25, 0);
+
+        Assert.Contains(
+            "while binding (A/A.csproj)",
+            await process.Terminated.Task.WaitAsync(Cancellation),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void A_scan_does_not_pay_for_the_CPU_time_of_earlier_scans()
+    {
+        var process = new FakeProcess();
+        process.Use(10_000, 0);
+
+        Assert.Null(new ScanBudget(1, process).RunUnit(Project, "binding", _ => process.WaitForCheck(), Cancellation));
+        Assert.False(process.Terminated.Task.IsCompleted);
+    }
+
+    private sealed class FakeProcess : IMonitoredProcess
+    {
+        private readonly Lock _lock = new();
+        private ResourceUse _use;
+        private int _samples;
+
+        public TaskCompletionSource<string> Terminated { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public void Use(double seconds, double megabytes)
+        {
+            lock (_lock)
+            {
+                _use = new(_use.CpuSeconds + seconds, _use.MemoryBytes + (megabytes * Megabyte));
+            }
+        }
+
+        /// <summary>Waits for two samples, because the monitor has acted on the first when it takes the second.</summary>
+        public void WaitForCheck()
+        {
+            var wanted = Volatile.Read(ref _samples) + 2;
+            SpinWait.SpinUntil(() => Volatile.Read(ref _samples) >= wanted || Terminated.Task.IsCompleted);
+        }
+
+        public ResourceUse Measure()
+        {
+            lock (_lock)
+            {
+                _samples++;
+                return _use;
+            }
+        }
+
+        public void Terminate(string message) => Terminated.SetResult(message);
+    }
+}

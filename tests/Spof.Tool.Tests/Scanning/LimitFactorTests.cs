@@ -1,0 +1,101 @@
+using Spof.Model.Json;
+using Spof.Tool.Tests.Commands;
+
+namespace Spof.Tool.Tests.Scanning;
+
+/// <summary>The budget of a scan as the command line shows it.</summary>
+public sealed class LimitFactorTests
+{
+    private static readonly string[] Small = ["--limit-factor", "0.01"];
+
+    [Theory]
+    [InlineData("0.01", 4)]
+    [InlineData("1", 1)]
+    [InlineData("none", 1)]
+    public async Task A_scan_that_is_cut_short_reports_the_rest_and_is_inconclusive(string factor, int expected)
+    {
+        using var shop = CreateShopWithLoop();
+
+        var (code, output, error) = await shop.ScanAsync("--limit-factor", factor);
+
+        Assert.Equal(expected, code);
+        Assert.Contains("orders-db", output, StringComparison.Ordinal);
+        Assert.Equal(expected == 4, error.Contains("chart/templates/loop.yaml exceeds a limit", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Neither_the_settings_nor_a_baseline_let_it_pass()
+    {
+        using var shop = CreateShopWithLoop();
+        shop.Write("spof.yml", "gate: { coverage: 0 }");
+        await shop.AskAsync(["baseline", "create", .. Small]);
+
+        Assert.Equal(4, (await shop.ScanAsync(["--new-only", .. Small])).Code);
+        Assert.Equal(0, (await shop.ScanAsync("--new-only")).Code);
+    }
+
+    [Fact]
+    public async Task A_fragment_that_was_cut_short_makes_the_merge_inconclusive()
+    {
+        using var shop = CreateShopWithLoop();
+        var fragment = shop.Path("shop.spof.gz");
+        await shop.AskAsync(["fragment", "-o", fragment, "--name", "shop", .. Small]);
+
+        var (code, _, error) = await Shop.RunAsync("merge", fragment);
+
+        Assert.Equal(4, code);
+        Assert.Contains("exceeds a limit", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_fragment_may_unpack_only_in_proportion_to_its_file()
+    {
+        using var shop = new Shop();
+        var fragment = shop.Path("shop.spof.gz");
+        await shop.AskAsync("fragment", "-o", fragment, "--name", "shop");
+
+        var refused = Assert.Throws<InvalidDataException>(() =>
+            FragmentFile.Read(new MemoryStream(File.ReadAllBytes(fragment)), 2)
+        );
+
+        Assert.Contains("more than 2 times its size", refused.Message, StringComparison.Ordinal);
+        Assert.Equal(1, (await Shop.RunAsync("merge", fragment)).Code);
+        Assert.InRange((await Shop.RunAsync(["merge", fragment, .. Small])).Code, 3, 4);
+    }
+
+    [Theory]
+    [InlineData("0")]
+    [InlineData("NaN")]
+    [InlineData("many")]
+    public async Task The_factor_must_be_a_positive_number(string factor)
+    {
+        using var shop = new Shop();
+
+        var (code, _, error) = await shop.ScanAsync("--limit-factor", factor);
+
+        Assert.Equal(2, code);
+        Assert.Contains("--limit-factor must be", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_tool_measures_its_own_process_and_ends_it_with_a_message()
+    {
+        // The memory limit is below that of an empty process. The project keeps the scan busy for more than one sample.
+        using var shop = new Shop();
+        shop.Write("Web/Web.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""");
+        shop.Write("Web/Program.cs", "WebApplication.Create().Run();");
+
+        var (code, output, error) = await SpofProcess.RunAsync(["scan", shop.Folder, "--no-cache", "--limit-factor", "0.001"]);
+
+        Assert.Equal((2, ""), (code, output));
+        Assert.Matches(@"spof: The scan exceeded its limit of .+ while \w+ing .*--limit-factor", error);
+    }
+
+    private static Shop CreateShopWithLoop()
+    {
+        var shop = new Shop();
+        shop.Write("chart/Chart.yaml", "name: loop");
+        shop.Write("chart/templates/loop.yaml", "{{ range 200000 }}{{ end }}");
+        return shop;
+    }
+}
