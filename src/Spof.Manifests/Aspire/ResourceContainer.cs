@@ -169,7 +169,7 @@ internal sealed class ResourceContainer
     /// <summary>A text of which the host is known is known well enough.</summary>
     private static Setting SettingOf(Variable variable)
     {
-        var setting = SettingFactory.Create(variable.Name, variable.Text, [], isSecret: !variable.IsKnown);
+        var setting = SettingFactory.Create(variable.Name, variable.Text, [], isPartial: !variable.IsKnown);
         setting =
             variable.UnknownReason is { } reason
             && setting.Endpoints.All(e => e.Host.Contains(UnknownWord, StringComparison.Ordinal))

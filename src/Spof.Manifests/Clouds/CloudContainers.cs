@@ -35,8 +35,8 @@ internal sealed partial class CloudContainers(
 
     /// <summary>A scalar for an object of Kubernetes. One that names a component is known well enough.</summary>
     public Value ForCluster(Value scalar) =>
-        _symbols.Masked(scalar.Text) is var masked && !Symbols.HasMark(masked) ? scalar
-        : WithHosts(masked, null, ClusterSuffix) is var text && text.Contains(ClusterSuffix, StringComparison.Ordinal)
+        !Symbols.HasMark(scalar.Text) ? scalar
+        : WithHosts(scalar.String, null, ClusterSuffix) is var text && text.Contains(ClusterSuffix, StringComparison.Ordinal)
             ? scalar with
             {
                 Data = text,
@@ -102,7 +102,7 @@ internal sealed partial class CloudContainers(
         var (code, handler) = (owner.Member(container, "code"), owner.Member(container, "handler"));
         var at = code.At ?? handler.At ?? owner.Resource.At;
         var path = code is { Unknown: null, Text: { } written } ? RootedPath.Resolve(RootedPath.Folder(at.Path), written) : null;
-        var assembly = handler.Unknown is null ? handler.Text?.Split("::")[0] : null;
+        var assembly = handler.Unknown is null && !Symbols.HasMark(handler.Text) ? handler.Text?.Split("::")[0] : null;
         string[] projects = path is null
             ? []
             :
@@ -148,15 +148,16 @@ internal sealed partial class CloudContainers(
             .OfType<KnownResource>()
             .Distinct()
             .ToList();
-        var text = _symbols.Masked(value.Text);
+        var text = value.Text ?? "";
         evaluation.Budget.Spend(StepsOfLink * meant.Count);
-        var isSecure = _symbols.HoldsSecretSetting(value.Text);
+        var isSecure = evaluation.Secrets.HoldsSecretSetting(text);
         var address = isSecure ? UrlPath().Replace(WithHosts(text, owner), "$1/" + UnknownWord) : WithHosts(text, owner);
         var setting = SettingFactory.Create(
             key,
             address,
             [],
-            isSecret: isSecure || Symbols.HasMark(text) || value.Text != written.Text
+            isSecret: value.Text != written.Text,
+            isPartial: isSecure || Symbols.HasMark(text)
         );
         var isOpen = Symbols.HasMark(text) && setting.Endpoints.All(e => e.Host.Contains(UnknownWord, StringComparison.Ordinal));
         var settings =
@@ -195,7 +196,9 @@ internal sealed partial class CloudContainers(
             .Where(hosts.ContainsKey)
             .MaxBy(c =>
                 (
-                    (text ?? "").Split(';', '=').Contains(c["name"].Text, StringComparer.OrdinalIgnoreCase),
+                    (evaluation.Secrets.Reveal(text) ?? "")
+                        .Split(';', '=')
+                        .Contains(evaluation.Secrets.Reveal(c["name"].Text), StringComparer.OrdinalIgnoreCase),
                     c["spread"].Data is not true
                 )
             );
@@ -225,9 +228,10 @@ internal sealed partial class CloudContainers(
             return value;
         }
 
+        var real = evaluation.Secrets.Reveal(text);
         isName |=
-            text.StartsWith("@Microsoft.KeyVault", StringComparison.OrdinalIgnoreCase)
-            || text.StartsWith("{\"uri\"", StringComparison.Ordinal);
+            real.StartsWith("@Microsoft.KeyVault", StringComparison.OrdinalIgnoreCase)
+            || real.StartsWith("{\"uri\"", StringComparison.Ordinal);
         if (!isName && _symbols.Only(value) is null)
         {
             return value with
@@ -239,7 +243,7 @@ internal sealed partial class CloudContainers(
             };
         }
 
-        var name = SecretName().Match(text) is { Success: true } match ? match.Groups[1].Value : text.Split(':')[0];
+        var name = SecretName().Match(real) is { Success: true } match ? match.Groups[1].Value : real.Split(':')[0];
         var mentioned = index.MentionedIn(text, owner).ToList();
         if (
             mentioned
@@ -256,9 +260,11 @@ internal sealed partial class CloudContainers(
         }
 
         var fields =
-            content.Text?.TrimStart().StartsWith('{') == true ? evaluation.Attempt(() => evaluation.Decode(content)) : null;
+            evaluation.Secrets.Reveal(content.Text)?.TrimStart().StartsWith('{') == true
+                ? evaluation.Attempt(() => evaluation.Decode(content, isResource: true))
+                : null;
         return WithSecrets(
-            text.Split(':').Skip(1).Select(step => fields?.Map?.GetValueOrDefault(step)).LastOrDefault(field => field is not null)
+            real.Split(':').Skip(1).Select(step => fields?.Map?.GetValueOrDefault(step)).LastOrDefault(field => field is not null)
                 ?? content,
             owner,
             isName: false,

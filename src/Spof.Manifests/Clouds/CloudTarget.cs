@@ -77,7 +77,11 @@ internal sealed partial class CloudTarget
         var aliases = (
             from resource in _index.All
             from host in resource.ListOf("hosts")
-            where host.Unknown is null && host.Text is [not '.', .., not '?'] && resource.Components().Count() == 1
+            where
+                host.Unknown is null
+                && !Symbols.HasMark(host.Text)
+                && host.Text is [not '.', .., not '?']
+                && resource.Components().Count() == 1
             select (Component: resource.Components().First(), Host: host.String.TrimEnd('.'))
         ).ToLookup(a => a.Component, a => a.Host);
         return head with
@@ -112,7 +116,7 @@ internal sealed partial class CloudTarget
             [
                 .. from resource in _index.All
                 from domain in resource.ListOf("custom_domains")
-                where domain is { Unknown: null, Text: not null }
+                where domain is { Unknown: null, Text: not null } && !Symbols.HasMark(domain.Text)
                 select new CustomDomainDeclaration(domain.Text!, resource.Resource.At),
             ],
             Exposures =
@@ -174,7 +178,10 @@ internal sealed partial class CloudTarget
             Scope = Scope,
             SourceKind = resource.Row.Service,
             Kind = runs.IsEmpty || resource["managed"].Data is true ? resource.Kind : null,
-            Technology = resource["technology"] is { Unknown: null, Text: { } technology } ? technology : resource.Row.Service,
+            Technology =
+                resource["technology"] is { Unknown: null, Text: { } technology } && !Symbols.HasMark(technology)
+                    ? technology
+                    : resource.Row.Service,
             Instances = redundancy.Instances,
             InstancesAt = redundancy.InstancesAt,
             Replication = redundancy.Replication,

@@ -132,7 +132,8 @@ internal sealed class DaprResources(IReadOnlyList<YamlNode> documents, Func<Yaml
                     key,
                     DaprComponents.AsInDotNet(text),
                     [],
-                    isSecret: value is null or EvaluatedScalar { Unknown: not null }
+                    isSecret: value is null,
+                    isPartial: value is EvaluatedScalar { Unknown: not null }
                 )
                 : SettingFactory.Missing(
                     key,

@@ -28,6 +28,8 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
 
     public Budget Budget { get; } = reading.Files.Budget.Open(start, format);
 
+    public Secrets Secrets => field ??= new(symbols, Budget);
+
     public HashSet<Gap> Gaps { get; } = [];
 
     /// <summary>Paths of the files that were read.</summary>
@@ -176,7 +178,7 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         {
             try
             {
-                var made = function(given)
+                var made = Secrets.Compute(given, function, isShallow)
                     ?? symbols.Unknown(
                         $"{name}({string.Join(',', given.Select(a => a.Text))})",
                         $"the function '{name}' is not evaluated"
@@ -185,19 +187,21 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
                 Budget.Spend((made.Data as System.Collections.ICollection)?.Count ?? 0);
                 return made;
             }
-            catch (Exception wrong)
-                when (wrong
-                        is ArgumentException
-                            or IndexOutOfRangeException
-                            or FormatException
-                            or ArithmeticException
-                            or InvalidOperationException
-                )
+            catch (Exception wrong) when (IsWrongArgument(wrong))
             {
                 throw new EvaluationException($"'{name}' does not accept these arguments");
             }
         }
     }
+
+    /// <summary>True for the exceptions that a function throws for arguments that it does not accept.</summary>
+    public static bool IsWrongArgument(Exception exception) =>
+        exception
+            is ArgumentException
+                or IndexOutOfRangeException
+                or FormatException
+                or ArithmeticException
+                or InvalidOperationException;
 
     /// <summary>One of two; where the condition is not known, what both have in common.</summary>
     public Value Choose(Value condition, Func<Value> then, Func<Value> otherwise)
@@ -255,26 +259,15 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
     }
 
     /// <summary>What a text of JSON or YAML says.</summary>
-    public Value Decode(Value text) =>
-        text.Encoded
-        ?? (
-            symbols.Only(text) is not null
-                ? text
-                : Budget
-                    .Walk(
-                        YamlConversion
-                            .Parse(
-                                text with
-                                {
-                                    At = text.At?.ValueAt ?? text.At,
-                                    Data = Budget.Walk(text).String.Replace('\t', ' '),
-                                },
-                                Budget
-                            )
-                            .FirstOrDefault(Value.Null)
-                    )
-                    .Copy(symbols.ByMarks)
-        );
+    /// <inheritdoc cref="Secrets.Decode" path="/param"/>
+    public Value Decode(Value text, bool isResource = false) =>
+        text.Encoded ?? (symbols.Only(text) is not null ? text : Secrets.Decode(text, Parse, isResource));
+
+    private Value Parse(Value text)
+    {
+        var source = text with { At = text.At?.ValueAt ?? text.At, Data = Budget.Walk(text).String.Replace('\t', ' ') };
+        return Budget.Walk(YamlConversion.Parse(source, Budget).FirstOrDefault(Value.Null)).Copy(symbols.ByMarks);
+    }
 
     private HashSet<string> ResourcesIn(Value text) =>
         [.. symbols.In(text.Text).Select(symbol => symbol.Resource).OfType<string>()];

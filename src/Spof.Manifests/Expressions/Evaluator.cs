@@ -66,7 +66,7 @@ internal abstract class Evaluator(Evaluation evaluation)
         {
             _ when key.Unknown is not null && target.Map?.ContainsKey(key.Text ?? "") != true => FindAny(target, key),
             LazyObject lazy => lazy.Find(key.String),
-            ValueMap map => map.GetValueOrDefault(key.String),
+            ValueMap map => map.GetValueOrDefault(key.String) ?? map.GetValueOrDefault(Evaluation.Secrets.Reveal(key.String)),
             List<Value> items when int.TryParse(key.Text, out var index) => items.ElementAtOrDefault(index) is var item
             && target.Unknown is not null
             && item is { Unknown: null, Text: not null }

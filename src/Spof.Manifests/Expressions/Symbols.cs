@@ -7,7 +7,11 @@ namespace Spof.Manifests.Expressions;
 /// <param name="Label">What people may call it; empty where it has no name.</param>
 /// <param name="Reason">Why it is not known.</param>
 /// <param name="Resource">Key of the resource whose attribute it is; null for all else.</param>
-internal sealed record Symbol(string Label, string Reason, string? Resource = null);
+internal sealed record Symbol(string Label, string Reason, string? Resource = null)
+{
+    /// <summary>The text that the mark stands for if it is a secret; null for an unknown. See <see cref="Secrets"/>.</summary>
+    public string? Secret { get; init; }
+}
 
 /// <summary>
 /// Gives each unknown one character of the private use planes of Unicode, its mark. A mark passes through formatting, joining and encoding, so that a connection
@@ -19,12 +23,15 @@ internal sealed partial class Symbols
 
     private const int First = 0xF0000;
     private const int Most = 0x1FFFE;
-    private const int ShortestSecret = 4;
 
     private readonly List<Symbol> _all = [];
     private readonly Dictionary<string, Value> _byIdentity = [];
-    private readonly HashSet<string> _secrets = [];
-    private readonly HashSet<string> _secretSettings = [];
+
+    /// <summary>True once a mark stands for a secret.</summary>
+    public bool HasSecrets { get; private set; }
+
+    /// <summary>The texts that <see cref="Secrets.HideInSettings"/> has recorded in all deployments.</summary>
+    public HashSet<string> SecretSettings { get; } = [];
 
     public static bool HasMark(string? text) => text.AsSpan().ContainsAnyInRange('\uDB80', '\uDBFF');
 
@@ -44,64 +51,48 @@ internal sealed partial class Symbols
                 At = unknown.At,
             };
 
-    /// <summary>The symbol that a value consists of; null for all others.</summary>
-    public Symbol? Only(Value value) => value.Data is string { Length: 2 } text ? In(text).FirstOrDefault() : null;
+    /// <summary>The unknown that a value consists of; null for all others.</summary>
+    public Symbol? Only(Value value) =>
+        value.Data is string { Length: 2 } text ? In(text).FirstOrDefault(symbol => symbol.Secret is null) : null;
 
     public IEnumerable<Symbol> In(string? text) => HasMark(text) ? Mark().Matches(text!).Select(SymbolOf) : [];
 
     public string Replace(string text, Func<Symbol, string> by) =>
         HasMark(text) ? Mark().Replace(text, mark => by(SymbolOf(mark))) : text;
 
-    /// <summary>A scalar that is unknown if, and only if, it holds a mark.</summary>
+    /// <summary>A scalar that is unknown if, and only if, it holds the mark of an unknown.</summary>
     public Value ByMarks(Value scalar) =>
         scalar with
         {
-            Unknown = In(scalar.Text).FirstOrDefault() is { } symbol ? new(symbol.Reason) : null,
+            Unknown = In(scalar.Text).FirstOrDefault(s => s.Secret is null) is { } symbol ? new(symbol.Reason) : null,
         };
 
-    /// <summary>Notes that the texts in a value are sensitive.</summary>
-    public Value Hide(Value value) =>
-        value.Copy(scalar =>
-        {
-            if (scalar is { Unknown: null, Data: string { Length: >= ShortestSecret } secret })
-            {
-                _secrets.Add(secret);
-            }
+    /// <summary>Returns the mark that stands for a secret. Equal texts have the same mark.</summary>
+    public string MarkSecret(string text)
+    {
+        HasSecrets = true;
+        return ValueOf("\0" + text, new("", "it is sensitive") { Secret = text }).String;
+    }
 
-            return scalar;
-        });
+    /// <summary>Replaces the marks of secrets by their texts, and keeps those of unknowns.</summary>
+    public string ExpandSecrets(string text) => Mark().Replace(text, mark => SymbolOf(mark).Secret ?? mark.Value);
 
-    /// <summary>Notes that the texts in a value are secret as settings. They may still be the names and hosts of resources, which are none.</summary>
-    public Value HideInSettings(Value value) =>
-        value.Copy(scalar =>
-        {
-            if (scalar.Data is string { Length: >= ShortestSecret } secret && !bool.TryParse(secret, out _))
-            {
-                _secretSettings.Add(secret);
-            }
-
-            return scalar;
-        });
-
-    public bool HoldsSecretSetting(string? text) =>
-        _secretSettings.Any(secret => text?.Contains(secret, StringComparison.OrdinalIgnoreCase) == true);
-
-    /// <summary>A text in which all that is sensitive is unknown.</summary>
-    public string Masked(string? text) =>
-        _secrets.Aggregate(text ?? "", (rest, secret) =>
-            rest.Replace(secret, Unknown("sensitive", "it is sensitive").String, StringComparison.OrdinalIgnoreCase)
-        );
+    /// <summary>Replaces each nonempty part of a text that lies between marks by the mark of a secret.</summary>
+    public string MarkKnownParts(string text) => KnownPart().Replace(text, part => MarkSecret(part.Value));
 
     /// <summary>A name as it may be shown: without what is not known of it or is sensitive.</summary>
     public string Shown(string? text)
     {
-        var known = Mark().Replace(Masked(text), "");
+        var known = Mark().Replace(text ?? "", "");
         return known == text ? known : known.Replace("--", "-", StringComparison.Ordinal).Trim('-', '_', '.', ':', ' ');
     }
 
     /// <summary>A text that was cut may end in half a mark.</summary>
     [GeneratedRegex(MarkPattern + "?")]
     private static partial Regex Mark();
+
+    [GeneratedRegex(@"(?:[^\uD800-\uDFFF]|[\uD800-\uDB7F][\uDC00-\uDFFF])+")]
+    private static partial Regex KnownPart();
 
     private Symbol SymbolOf(Match mark) =>
         (mark.Length == 2 ? _all.ElementAtOrDefault(char.ConvertToUtf32(mark.Value, 0) - First) : null)

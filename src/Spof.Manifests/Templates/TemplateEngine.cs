@@ -20,7 +20,7 @@ internal sealed class TemplateEngine(Budget budget)
     /// <summary>How the messages begin that go on with words of the template, and what is said in their place of a text that is a value.</summary>
     private static readonly (string Start, string Told)[] Faults =
     [
-        ("function ", "uses an undefined function"),
+        ("undefined function", "uses an undefined function"),
         ("undefined variable", "uses an undefined variable"),
         ("no template", "uses an undefined template"),
         ("nil pointer", "accesses a field of nil"),
@@ -41,6 +41,7 @@ internal sealed class TemplateEngine(Budget budget)
     private int _depth;
     private int _expressionDepth;
     private bool _isInValue;
+    private bool _isInSecret;
 
     /// <summary>The statement that is run.</summary>
     public SourcePosition At { get; private set; } = new("", 1);
@@ -62,7 +63,10 @@ internal sealed class TemplateEngine(Budget budget)
 
     /// <summary>The text that a defined template makes.</summary>
     /// <exception cref="EvaluationException">It fails, or passes a limit.</exception>
-    public Value Render(string name, Value data) => Guarded(() => Include(name, data));
+    /// <param name="name">The name of the template.</param>
+    /// <param name="data">Its context.</param>
+    /// <param name="isSecret">True if it renders a Secret. No message then quotes it, or a template that it includes.</param>
+    public Value Render(string name, Value data, bool isSecret = false) => Guarded(() => Include(name, data), isSecret);
 
     /// <summary>The same of a text that is a template.</summary>
     /// <exception cref="EvaluationException">It fails, or passes a limit.</exception>
@@ -74,9 +78,9 @@ internal sealed class TemplateEngine(Budget budget)
             Data = (text.Text ?? "").Replace(NoValue, "", StringComparison.Ordinal),
         };
 
-    private Value Guarded(Func<Value> render)
+    private Value Guarded(Func<Value> render, bool isSecret = false)
     {
-        (_depth, _expressionDepth, _doubt, _isInValue) = (0, 0, null, false);
+        (_depth, _expressionDepth, _doubt, _isInValue, _isInSecret) = (0, 0, null, false, isSecret);
         try
         {
             return WithoutNoValue(render());
@@ -344,9 +348,11 @@ internal sealed class TemplateEngine(Budget budget)
                 ).DependingOn(target.Unknown),
                 ({ Unknown: not null }, _, _) => target,
                 ({ IsNull: true }, _, _) => call.Target is Expression.Call
-                    ? throw new EvaluationException($"nil pointer evaluating interface {{}}.{call.Name}")
+                    ? throw new EvaluationException($"nil pointer evaluating interface {{}}.{Quote(call.Name)}")
                     : target,
-                (not null, _, _) => throw new EvaluationException($"can't evaluate field {call.Name} in type {target.Kind()}"),
+                (not null, _, _) => throw new EvaluationException(
+                    $"can't evaluate field {Quote(call.Name)} in type {target.Kind()}"
+                ),
                 (_, "include", [var name, _]) when !_templates.ContainsKey(name.Text ?? "") => throw new EvaluationException(
                     $"no template \"{Shown(call.Arguments[0])}\" is defined"
                 ),
@@ -354,7 +360,7 @@ internal sealed class TemplateEngine(Budget budget)
                 (_, "tpl", [var text, var data]) => Expand(text, data, isValue: true),
                 (_, "required", [_, { Data: not (null or "") } or { Unknown: not null }]) => arguments[1],
                 (_, "required", [_, _]) => Miss(call.Arguments[0]),
-                (_, "fail", [_, ..]) => throw new EvaluationException("execution error: " + Shown(call.Arguments[0])),
+                (_, "fail", [_, ..]) => throw new EvaluationException("execution error: the template calls 'fail'"),
                 _ => _functions.Call(call.Name, arguments),
             };
         }
@@ -380,10 +386,13 @@ internal sealed class TemplateEngine(Budget budget)
         return new((object)Doubt.StandIn) { Unknown = new("a value that the chart requires is not set") };
     }
 
+    private string Quote(string word) => _isInSecret ? Redaction.Mask : word;
+
     /// <summary>Of a message only what the template itself spells out: a value in it may be a secret.</summary>
-    private static string Shown(Expression message) =>
+    private string Shown(Expression message) =>
         message switch
         {
+            _ when _isInSecret => Redaction.Mask,
             Expression.Literal { Value.Text: { } text } => Redaction.Text(
                 text[..Math.Min(text.Length, 200)].ReplaceLineEndings(" ").Trim()
             ),
@@ -412,6 +421,6 @@ internal sealed class TemplateEngine(Budget budget)
         }
 
         private int IndexOf(string name) =>
-            Find(name) is >= 0 and var at ? at : throw new EvaluationException($"undefined variable \"{name}\"");
+            Find(name) is >= 0 and var at ? at : throw new EvaluationException("undefined variable");
     }
 }

@@ -37,7 +37,9 @@ internal sealed class TemplateFunctions(Budget budget)
                 _texts.Compute(name, arguments)
                     ?? Calculate(name, arguments)
                     ?? Versions.Compute(name, arguments)
-                    ?? throw new EvaluationException($"function \"{name}\" is not defined for {arguments.Length} arguments"),
+                    ?? throw new EvaluationException(
+                        $"undefined function, or one that does not take {arguments.Length} arguments"
+                    ),
                 arguments
             );
 

@@ -9,13 +9,20 @@ public static class SettingFactory
     /// <param name="raw">The value as written; it reaches no output.</param>
     /// <param name="evidence">Where it stands; the text of each hop must already be free of the value.</param>
     /// <param name="isSecret">True for values of a Kubernetes Secret and the like: only host, port and database are taken.</param>
-    public static Setting Create(string key, string raw, ImmutableArray<Evidence> evidence, bool isSecret = false)
+    /// <param name="isPartial">True if placeholders stand for parts of the value: only its addresses are taken, with their paths.</param>
+    public static Setting Create(
+        string key,
+        string raw,
+        ImmutableArray<Evidence> evidence,
+        bool isSecret = false,
+        bool isPartial = false
+    )
     {
         var name = SettingName.Read(key);
         var parsed = EndpointParser.Parse(raw);
-        var endpoints = TakesEndpoints(name, raw, parsed.Form) ? Convert(parsed.Endpoints) : [];
+        var endpoints = TakesEndpoints(name, raw, parsed.Form) ? Convert(parsed.Endpoints, isSecret) : [];
         var options = endpoints.IsEmpty ? ImmutableArray<string>.Empty : [.. parsed.Options];
-        var plain = isSecret || !IsPlain(name, raw) ? null : raw.Trim();
+        var plain = isSecret || isPartial || !IsPlain(name, raw) ? null : raw.Trim();
         return new Setting
         {
             Key = key,
@@ -62,8 +69,12 @@ public static class SettingFactory
     private static bool IsClusterName(string raw) =>
         HostClassifier.Classify(raw.Trim(), HostContext.Empty).Class == HostClass.KubernetesService;
 
-    private static ImmutableArray<EndpointAddress> Convert(IReadOnlyList<ParsedEndpoint> endpoints) =>
-        [.. endpoints.Select(e => new EndpointAddress(e.Host, e.Port, e.Scheme, e.Path, e.Database)).Distinct()];
+    private static ImmutableArray<EndpointAddress> Convert(IReadOnlyList<ParsedEndpoint> endpoints, bool isSecret) =>
+        [
+            .. endpoints
+                .Select(e => new EndpointAddress(e.Host, e.Port, e.Scheme, isSecret ? null : e.Path, e.Database))
+                .Distinct(),
+        ];
 
     private static bool IsPlain(SettingName name, string raw)
     {

@@ -11,7 +11,7 @@ internal static class PathText
     private const string BotHost = "api.telegram.org";
 
     private static readonly Regex NumberedName = new(
-        @"^(?<word>[A-Za-z_-]{0,40}[a-z]{3})(?!(19|20)[0-9]{2})[0-9]{3,4}([._-][A-Za-z]{1,20}|[A-Z][a-z]{1,20}){0,3}\z",
+        @"^(?<word>[A-Za-z_-]{0,40}[a-z]{3})(?!(19|20)[0-9]{2}|0?123|4?321|(?<digit>[0-9])\k<digit>{2})[0-9]{3,4}([._-][A-Za-z]{1,20}|[A-Z][a-z]{1,20}){0,3}\z",
         RegexOptions.CultureInvariant
     );
 
@@ -186,7 +186,8 @@ internal static class PathText
 
     /// <summary>
     /// Returns true for words with one number, such as <c>invoice106</c> or <c>test500NoException</c>. A generated key has
-    /// digits in several places. A word with a year, or a word such as "secret", is the typical form of a password.
+    /// digits in several places. A word with a year or with digits such as 123 or 111, or a word such as "secret", is the typical form of
+    /// a password.
     /// </summary>
     public static bool IsNumberedName(string segment)
     {

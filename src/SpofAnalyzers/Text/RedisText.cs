@@ -5,6 +5,9 @@ namespace Spof.Text;
 /// <summary>Reads StackExchange.Redis configuration: endpoints and options, separated by commas.</summary>
 internal static class RedisText
 {
+    private const int DefaultPort = 6379;
+    private const int NearbyPorts = 20;
+
     private static readonly HashSet<string> OptionNames = new(StringComparer.Ordinal)
     {
         "abortconnect",
@@ -60,6 +63,7 @@ internal static class RedisText
         var options = new List<string>();
         string? database = null;
         double? seconds = null;
+        var followsPassword = false;
         foreach (var piece in HostText.Pieces(text, ','))
         {
             var equals = piece.IndexOf('=');
@@ -67,6 +71,7 @@ internal static class RedisText
             {
                 var name = KeyWords.Compact(piece.Substring(0, equals));
                 var value = piece.Substring(equals + 1);
+                followsPassword = OptionNames.Contains(name) ? name == "password" : followsPassword;
                 ConnectionOptions.AddOption(name, value, options);
                 if (name == "defaultdatabase" && int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out _))
                 {
@@ -80,7 +85,7 @@ internal static class RedisText
                     seconds = Math.Max(seconds ?? 0, milliseconds / 1000d);
                 }
             }
-            else if (HostText.Split(piece) is { } endpoint)
+            else if (HostText.Split(piece) is { } endpoint && (!followsPassword || hosts.Exists(h => IsSibling(h, endpoint))))
             {
                 hosts.Add(endpoint);
             }
@@ -96,5 +101,38 @@ internal static class RedisText
                 Options = options,
                 CommandSeconds = seconds,
             };
+    }
+
+    /// <summary>Returns the end of the value of an option. A password with a comma, which is not valid, runs to the next known option.</summary>
+    /// <param name="text">A line that contains the configuration.</param>
+    /// <param name="comma">The index of the first comma after the start of the value.</param>
+    public static int FindValueEnd(string text, int comma)
+    {
+        var end = comma;
+        while (end < text.Length && text[end] == ',')
+        {
+            var next = text.IndexOfAny([',', '"', '\n', ' '], end + 1);
+            next = next < 0 ? text.Length : next;
+            var equals = text.IndexOf('=', end, next - end);
+            if (
+                next == end + 1
+                || (equals > 0 && OptionNames.Contains(KeyWords.Compact(text.Substring(end + 1, equals - end - 1))))
+            )
+            {
+                break;
+            }
+
+            end = next;
+        }
+
+        return end;
+    }
+
+    /// <summary>Tells another endpoint after the password from the rest of a password: it has a similar port or the same domain.</summary>
+    private static bool IsSibling((string Host, int? Port) known, (string Host, int? Port) other)
+    {
+        var dot = known.Host.IndexOf('.');
+        return (other.Port is { } port && Math.Abs(port - (known.Port ?? DefaultPort)) <= NearbyPorts)
+            || (dot > 0 && other.Host.EndsWith(known.Host.Substring(dot), StringComparison.OrdinalIgnoreCase));
     }
 }

@@ -90,6 +90,10 @@ internal static class SecretPairs
         }
 
         var end = ValueEnd(text, start, isConnectionString && text[separator] == '=', isFlag && !isPair);
+        if (at > 0 && text[at - 1] == ',' && text[separator] == '=' && key.Equals("password", StringComparison.OrdinalIgnoreCase))
+        {
+            end = RedisText.FindValueEnd(text, end);
+        }
 
         // In code the right side of "var user = await Find(id);" is no name of an account.
         return isSecret || text[start] is '"' or '\'' || text.IndexOf('(', start, end - start) < 0 ? (start, end) : null;

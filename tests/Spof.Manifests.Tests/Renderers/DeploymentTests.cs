@@ -772,11 +772,14 @@ public sealed class DeploymentTests
     [Theory]
     [InlineData("{{ .Values.none.deep }}", "nil pointer evaluating interface {}.deep")]
     [InlineData("{{ required \"Say the host\" .Values.host }}", "execution error: Say the host")]
-    [InlineData("{{ fail (printf \"bad %s\" .Values.password) }}", "execution error: bad %s.")]
+    [InlineData("{{ fail (printf \"bad %s\" .Values.password) }}", "execution error: the template calls 'fail'.")]
     [InlineData("{{ include \"gone\" . }}", "no template \"gone\"")]
-    [InlineData("{{ shout 1 }}", "function \"shout\" is not defined")]
+    [InlineData("{{ shout 1 }}", "undefined function")]
     [InlineData("{{ tpl `{{ hush }}` . }}", "its text uses an undefined function")]
-    [InlineData("{{ define `own` }}{{ fail `Say it` }}{{ end }}{{ tpl `{{ include \"own\" . }}` . }}", "execution error: Say it")]
+    [InlineData(
+        "{{ define `own` }}{{ fail `Say it` }}{{ end }}{{ tpl `{{ include \"own\" . }}` . }}",
+        "execution error: the template calls"
+    )]
     [InlineData("{{ .Files.Glob `[` }}", "pattern is not supported")]
     [InlineData("{{ if true }}", "unexpected EOF")]
     [InlineData("a: b: c", "YAML")]
@@ -789,6 +792,30 @@ public sealed class DeploymentTests
 
         Assert.Equal(("desk 1", "chart/templates/wrong.yaml:2"), (Judged(model), $"{Assert.Single(model.Gaps).At}"));
         Assert.Contains(reason, model.Gaps[0].Reason, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Secret", "ab{{Zk4pw}}")]
+    [InlineData("Secret", "ab{{$Zk4pw}}")]
+    [InlineData("Secret", "ab{{.none.Zk4pw}}")]
+    [InlineData("Secret", "ab{{.Chart.Name.Zk4pw}}")]
+    [InlineData("Secret", "{{ include `Zk4pw` . }}")]
+    [InlineData("Secret", "{{ required `Zk4pw` .Values.none }}")]
+    [InlineData("Secret", "{{ include `helper` . }}")]
+    [InlineData("ConfigMap", "ab{{Zk4pw}}")]
+    [InlineData("ConfigMap", "{{ fail `Zk4pw` }}")]
+    public void No_gap_quotes_a_word_of_a_template_that_may_be_a_password(string kind, string password)
+    {
+        var model = Read([
+            .. Chart,
+            ("chart/templates/_words.tpl", "{{ define `helper` }}{{ .none.Zk4pw }}{{ end }}"),
+            (
+                "chart/templates/key.yaml",
+                $"apiVersion: v1\nkind: {kind}\nmetadata: {{ name: key }}\ndata:\n  password: {password}"
+            ),
+        ]);
+
+        Assert.DoesNotContain("Zk4", Assert.Single(model.Gaps).Reason, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -113,6 +113,10 @@ public sealed class EndpointParserTests
 
     [Theory]
     [InlineData("cache:6379,password=pw,abortConnect=false", "cache:6379", "abortConnect=false")]
+    [InlineData("cache:6379,password=pw,rest,x=y,more:2026,abortConnect=false", "cache:6379", "abortConnect=false")]
+    [InlineData("cache:6379,password=pw,spare:6380", "cache:6379 spare:6380", "")]
+    [InlineData("a.acme.io,password=pw,b.acme.io", "a.acme.io b.acme.io", "")]
+    [InlineData("cache,password=pw,ssl=true,spare", "cache spare", "")]
     [InlineData("r1:6379,r2:6379,serviceName=mymaster,ssl=true", "r1:6379 r2:6379", "serviceName=mymaster")]
     [InlineData("c.redis.cache.windows.net:6380,password=pw==,ssl=True", "c.redis.cache.windows.net:6380", "")]
     [InlineData("cache,defaultDatabase=3,user=u,password=p", "cache db 3", "")]

@@ -40,6 +40,7 @@ internal sealed partial class ArmFunctions(Evaluation evaluation)
         (name, arguments) switch
         {
             ("any", [var value]) => value,
+            ("base64", [{ Unknown: null } text]) when Symbols.HasMark(text.Text) => text,
             ("json", [var text]) => evaluation.Decode(text),
             ("empty", [var value]) when evaluation.IsFilled(value) => false,
             ("split", [var id, { Data: "/" }]) when id.Text?.StartsWith("/subscriptions/", StringComparison.Ordinal) == true =>

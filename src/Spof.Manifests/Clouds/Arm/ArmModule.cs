@@ -314,8 +314,8 @@ internal sealed class ArmModule : Evaluator
 
         // Modules call whole objects of settings secure, with the names and hosts in them by which resources are joined.
         return !parameter.IsSecure ? value
-            : value.Text is not null || _call.Caller is null ? Symbols.Hide(Evaluation.Budget.Walk(value))
-            : Symbols.HideInSettings(Evaluation.Budget.Walk(value));
+            : value.Text is not null || _call.Caller is null ? Evaluation.Secrets.Hide(value)
+            : Evaluation.Secrets.HideInSettings(value);
     }
 
     private Value Import(string file, string? name)

@@ -142,7 +142,7 @@ internal sealed class KnownResource(CloudResource resource, ResourceIndex index,
             "has_zones" => Evaluation.Apply(call.Name, [this["region"]], region => ResourceCatalogue.HasZones(region[0])),
             "zone_count" => Zones.IsList ? OfList("count", Zones)! : Zones.Or(1),
             "unknown" => Symbols.Unknown($"{this} {a[0].Text}", a[0].String),
-            "json" => a[0].Text is null ? a[0] : Evaluation.Decode(a[0]),
+            "json" => a[0].Text is null ? a[0] : Evaluation.Decode(a[0], isResource: true),
             "pairs" or "unread" when !a[0].IsObject => All([
                     .. All(a)
                         .Items.Where(Evaluation.IsFilled)
@@ -164,15 +164,13 @@ internal sealed class KnownResource(CloudResource resource, ResourceIndex index,
                 )
                 .DependingOn(a[0].Unknown),
             "script" => new(
-                string.Join(
-                    '\n',
-                    a.SelectMany(Texts)
-                        .Select(text => Base64.IsValid(text) ? Encoding.UTF8.GetString(Convert.FromBase64String(text)) : text)
-                ),
+                string.Join('\n', a.SelectMany(Texts).Select(text => Evaluation.Secrets.Compute([text], DecodeScript)!.String)),
                 All(a).At
             ),
             "product" => Array
-                .Find(Engines, engine => a[0].Text?.Contains(engine.Word, StringComparison.OrdinalIgnoreCase) == true)
+                .Find(Engines, engine =>
+                    Evaluation.Secrets.Reveal(a[0].Text)?.Contains(engine.Word, StringComparison.OrdinalIgnoreCase) == true
+                )
                 .Product,
             "is" => Evaluation.Decide(true, All(a[1..]).Items.Select(other => Evaluation.AreEqual(a[0], other, AreEqual))),
             "has" => Evaluation.Apply("has", a, b =>
@@ -185,6 +183,9 @@ internal sealed class KnownResource(CloudResource resource, ResourceIndex index,
             _ => OfList(call.Name, All(a)) ?? new TerraformFunctions(Evaluation).Invoke(call.Name, a),
         };
     }
+
+    private static Value DecodeScript(Value[] text) =>
+        Base64.IsValid(text[0].String) ? Encoding.UTF8.GetString(Convert.FromBase64String(text[0].String)) : text[0];
 
     private static bool AreAlike(ReadOnlySpan<char> one, ReadOnlySpan<char> other)
     {

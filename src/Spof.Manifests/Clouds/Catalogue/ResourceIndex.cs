@@ -11,6 +11,7 @@ namespace Spof.Manifests.Clouds.Catalogue;
 internal sealed partial class ResourceIndex
 {
     private readonly Symbols _symbols;
+    private readonly Secrets _secrets;
     private readonly ILookup<string, KnownResource> _byKey;
     private readonly ILookup<string, KnownResource> _byService;
     private readonly Dictionary<string, ILookup<string?, KnownResource>> _byName = [];
@@ -20,7 +21,7 @@ internal sealed partial class ResourceIndex
     /// <summary>A resource of Azure that is declared twice is one.</summary>
     public ResourceIndex(IEnumerable<CloudResource> resources, Evaluation evaluation)
     {
-        _symbols = evaluation.Symbols;
+        (_symbols, _secrets) = (evaluation.Symbols, evaluation.Secrets);
         All =
         [
             .. resources
@@ -41,6 +42,7 @@ internal sealed partial class ResourceIndex
                         r.Resource.Properties["arn"].Text,
                     }
                         .OfType<string>()
+                        .Select(key => _secrets.Reveal(key))
                         .Distinct(),
                 (r, key) => (r, key)
             )
@@ -64,13 +66,14 @@ internal sealed partial class ResourceIndex
             .In(text)
             .Select(symbol => symbol.Resource)
             .Append(text)
-            .Append(ResourceIds.KeyOf(text))
+            .Concat(new[] { text, _secrets.Reveal(text) }.Distinct().Select(ResourceIds.KeyOf))
             .Select(key => WithKey(key, from))
             .OfType<KnownResource>();
 
     /// <summary>A child that the catalogue does not know stands for its parent.</summary>
     public KnownResource? WithKey(string? key, KnownResource? from)
     {
+        key = _secrets.Reveal(key);
         while (key is not null && !_byKey.Contains(key))
         {
             key = ResourceIds.ParentOf(key);
@@ -80,7 +83,9 @@ internal sealed partial class ResourceIndex
     }
 
     public IEnumerable<KnownResource> Named(string service, string name) =>
-        _byName.GetOrAdd(service, _ => _byService[service].ToLookup(r => r["name"].Text, StringComparer.OrdinalIgnoreCase))[name];
+        _byName.GetOrAdd(service, _ =>
+            _byService[service].ToLookup(r => _secrets.Reveal(r["name"].Text), StringComparer.OrdinalIgnoreCase)
+        )[_secrets.Reveal(name)];
 
     /// <summary>The resources of a service of which a fact holds another resource.</summary>
     public IEnumerable<KnownResource> Users(string service, string fact, KnownResource used) =>
@@ -94,8 +99,9 @@ internal sealed partial class ResourceIndex
     /// <summary>The resource that answers to a host. In a pattern a star stands for any text, and a last step "?" for one that is not known.</summary>
     public KnownResource? WithHost(string host)
     {
-        _hosts ??= All.SelectMany(r => r.ListOf("hosts"), (r, own) => (Pattern: own.Text ?? "", r))
+        _hosts ??= All.SelectMany(r => r.ListOf("hosts"), (r, own) => (Pattern: _secrets.Reveal(own.Text) ?? "", r))
             .ToLookup(h => h.Pattern.Split('.').FirstOrDefault(step => step != "*", ""), StringComparer.OrdinalIgnoreCase);
+        host = _secrets.Reveal(host);
         var steps = host.Split('.');
         return steps
             .Take(2)
@@ -115,7 +121,7 @@ internal sealed partial class ResourceIndex
         address.Data is KnownResource resource
             ? [resource]
             : HostLike()
-                .Matches(address.Text ?? "")
+                .Matches(_secrets.Reveal(address.Text) ?? "")
                 .Where(word => word.Value.Contains('.'))
                 .Select(word => WithHost(word.Value))
                 .OfType<KnownResource>()

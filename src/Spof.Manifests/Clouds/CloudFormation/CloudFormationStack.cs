@@ -172,19 +172,23 @@ internal sealed partial class CloudFormationStack
             ? _evaluation.Missing("the parameter", parameter.Key, parameter.At)
             : Shielded(type.Contains("List", StringComparison.Ordinal) && !value.IsList ? Split(",", value) : value);
 
-        Value Shielded(Value typed) => parameter.Node["NoEcho"]?.Text is "true" or "True" ? Symbols.Hide(typed) : typed;
+        Value Shielded(Value typed) =>
+            parameter.Node["NoEcho"]?.Text is "true" or "True" ? _evaluation.Secrets.Hide(typed) : typed;
     }
 
     /// <summary>The id of a resource holds no separator; any other unknown may.</summary>
     private Value Split(string separator, Value text) =>
         Symbols.Only(text) is { Resource: null }
             ? text
-            : new(
-                text.String.Split(separator, StringSplitOptions.TrimEntries)
-                    .Select(part => Symbols.ByMarks(new(part, text.At)))
-                    .ToList(),
-                text.At
-            );
+            : _evaluation.Secrets.Compute([text], a =>
+                new(
+                    a[0]
+                        .String.Split(separator, StringSplitOptions.TrimEntries)
+                        .Select(part => Symbols.ByMarks(new(part, text.At)))
+                        .ToList(),
+                    text.At
+                )
+            )!;
 
     private Value Nest(Entry stack, string[] paths)
     {

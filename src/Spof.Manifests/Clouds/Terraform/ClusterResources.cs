@@ -157,7 +157,10 @@ internal sealed class ClusterResources(CloudContainers containers, CloudRoot roo
     }
 
     private Value Document(Value written, CloudResource resource) =>
-        Told(written.Text is null ? written : evaluation.Guard(resource.At, () => evaluation.Decode(written)), resource)
+        Told(
+            written.Text is null ? written : evaluation.Guard(resource.At, () => evaluation.Decode(written, isResource: true)),
+            resource
+        )
             is { Map: not null } document
             ? document
             : Value.Null;

@@ -52,7 +52,8 @@ internal sealed partial class TerraformFunctions(Evaluation evaluation)
                 name,
                 arguments
             )!,
-            ("sensitive", [var value]) => evaluation.Symbols.Hide(Walked(value)),
+            ("sensitive", [var value]) => evaluation.Secrets.Hide(value),
+            ("base64encode" or "base64gzip", [{ Unknown: null } text]) when Symbols.HasMark(text.Text) => text,
             ("coalesce", _) => Array.Find(Unified(arguments), a => a.Data is not (null or ""))
                 ?? throw Operands.Wanted("a non-empty value"),
             ("alltrue" or "anytrue", [var all]) => evaluation.Decide(

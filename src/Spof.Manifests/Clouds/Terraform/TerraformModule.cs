@@ -235,7 +235,7 @@ internal sealed class TerraformModule : Evaluator
             return Evaluation.Missing("the variable", variable.Name, variable.At);
         }
 
-        given = variable.Constant("sensitive") == "true" ? Symbols.Hide(Evaluation.Budget.Walk(given)) : given;
+        given = variable.Constant("sensitive") == "true" ? Evaluation.Secrets.Hide(given) : given;
         var type = variable.Attributes.GetValueOrDefault("type")?.Value;
         return type is null ? given
             : type is Call { Name: "list" or "set" or "map" } ? Typed(Convert(given, type))
@@ -257,7 +257,7 @@ internal sealed class TerraformModule : Evaluator
                     value.IsNull && rest is [var standard] ? Evaluate(standard, null) : value,
                     inner
                 ),
-                _ when value.IsNull || value.IsOpaque || value.Data is LazyObject => value,
+                _ when value.IsNull || value.IsOpaque || Symbols.HasMark(value.Text) || value.Data is LazyObject => value,
                 Variable { Name: "string" or "number" or "bool" } scalar => value with
                 {
                     Data =

@@ -58,9 +58,8 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
             var configured = ModuleAt(module)["resources"]
                 .Items.Find(r => r["address"].Text == $"{resource["type"].Text}.{resource["name"].Text}")
                 ?? Value.Null;
-            HideSensitive(change["after"], change["after_sensitive"]);
             var properties = Complete(
-                change["after"],
+                HideSensitive(change["after"], change["after_sensitive"]),
                 change["after_unknown"],
                 source?.Properties ?? Value.Null,
                 configured["expressions"],
@@ -187,18 +186,20 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
         }
     }
 
-    private void HideSensitive(Value values, Value marks)
-    {
-        if (marks.Data is true)
+    private Value HideSensitive(Value values, Value marks) =>
+        (values.Data, marks.Data) switch
         {
-            _evaluation.Symbols.Hide(values);
-        }
-
-        foreach (var (value, mark) in marks.Entries.Select(e => (values[e.Key], e.Value)).Concat(values.Items.Zip(marks.Items)))
-        {
-            HideSensitive(value, mark);
-        }
-    }
+            (_, true) => _evaluation.Secrets.Hide(values),
+            (ValueMap map, ValueMap) => values with
+            {
+                Data = Value.MapOf(map.Select(e => (e.Key, HideSensitive(e.Value, marks[e.Key])))).Data,
+            },
+            (List<Value> items, List<Value> each) => values with
+            {
+                Data = items.Select((item, i) => HideSensitive(item, each.ElementAtOrDefault(i) ?? Value.Null)).ToList(),
+            },
+            _ => values,
+        };
 
     private Value Complete(Value known, Value isUnknown, Value written, Value expression, Func<Value, List<Value>> referred)
     {

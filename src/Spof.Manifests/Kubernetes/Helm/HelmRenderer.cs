@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Templates;
 using Spof.Manifests.Values;
@@ -11,7 +12,7 @@ namespace Spof.Manifests.Kubernetes.Helm;
 internal sealed record HelmRelease(string Name, string? Namespace, Value Values);
 
 /// <summary>Makes the objects of a release, as <c>helm install</c> would.</summary>
-internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
+internal sealed partial class HelmRenderer(HelmRelease release, Rendering rendering)
 {
     private readonly TemplateEngine _engine = new(rendering.Budget);
     private readonly List<Template> _templates = [];
@@ -105,12 +106,15 @@ internal sealed class HelmRenderer(HelmRelease release, Rendering rendering)
         return dot;
     }
 
+    [GeneratedRegex("""\bkind["']?:[ \t]*["']?Secret\b""")]
+    private static partial Regex SecretKind();
+
     /// <summary>Helm cuts the text wherever a line begins with three dashes, also where more follows them.</summary>
     private void Render(Template template)
     {
         template.Dot.Entries["Template"] = Value.MapOf(("Name", template.Name), ("BasePath", template.Folder));
         rendering.Budget.Resume();
-        var made = _engine.Render(template.Name, template.Dot);
+        var made = _engine.Render(template.Name, template.Dot, isSecret: SecretKind().IsMatch(template.Text));
         LineOrigin[] lines = [default, .. made.Lines!];
         var first = 0;
         foreach (var text in ("\n" + made.Text).Split("\n---"))

@@ -1,0 +1,170 @@
+using System.Diagnostics.CodeAnalysis;
+using Spof.Manifests.Values;
+
+namespace Spof.Manifests.Expressions;
+
+/// <summary>
+/// Keeps sensitive inputs, and everything that is computed from them, out of the values of a deployment. A value holds a mark in place of
+/// each secret text, so no name, ID or message can contain the text. The value is still known: functions and conditions get the text.
+/// </summary>
+/// <param name="symbols">Creates the marks.</param>
+/// <param name="budget">Pays for expanding them.</param>
+internal sealed class Secrets(Symbols symbols, Budget budget)
+{
+    /// <summary>A shorter input, such as a zone or a count, is not treated as a secret.</summary>
+    private const int ShortestInput = 4;
+
+    /// <summary>A shorter number is a count or a port.</summary>
+    private const int ShortestNumber = 6;
+
+    /// <summary>Returns a sensitive input with marks in place of its known texts. Keys and Booleans stay.</summary>
+    public Value Hide(Value input) =>
+        budget
+            .Walk(input)
+            .Copy(scalar => scalar.Unknown is null && Reveal(scalar.Text)?.Length >= ShortestInput ? HideScalar(scalar) : scalar);
+
+    /// <summary>Records that the texts in a value are secret as settings. They may still be the names and hosts of resources.</summary>
+    public Value HideInSettings(Value value) =>
+        budget
+            .Walk(value)
+            .Copy(scalar =>
+            {
+                if (scalar.Data is string { Length: >= ShortestInput } secret && !bool.TryParse(secret, out _))
+                {
+                    symbols.SecretSettings.Add(secret);
+                }
+
+                return scalar;
+            });
+
+    /// <summary>True if the text contains one that <see cref="HideInSettings"/> has recorded.</summary>
+    public bool HoldsSecretSetting(string text)
+    {
+        budget.Spend((long)symbols.SecretSettings.Count * (1 + (text.Length / 256)));
+        return symbols.SecretSettings.Any(secret => text.Contains(secret, StringComparison.OrdinalIgnoreCase));
+    }
+
+    /// <summary>Returns the real text, to compare it or to look it up. The result must not become a value or an output.</summary>
+    [return: NotNullIfNotNull(nameof(text))]
+    public string? Reveal(string? text)
+    {
+        if (!HoldsSecret(text))
+        {
+            return text;
+        }
+
+        budget.SpendOnText(symbols.In(text).Sum(symbol => (double)(symbol.Secret?.Length ?? 0)));
+        return symbols.ExpandSecrets(text);
+    }
+
+    /// <summary>
+    /// Calls a function. If the arguments hold secrets, it runs twice: on the real texts for the result, and on the marks. The parts on
+    /// which both runs agree need no secret and stay readable. All other parts of the result are secrets.
+    /// </summary>
+    /// <param name="arguments">Values that were walked, unless <paramref name="isShallow"/> is true.</param>
+    /// <param name="function">Returns null if there is no such function.</param>
+    /// <param name="isShallow">True if the function does not look at the items of lists and maps, which then keep their marks.</param>
+    public Value? Compute(Value[] arguments, Func<Value[], Value?> function, bool isShallow = false)
+    {
+        if (!symbols.HasSecrets || !Array.Exists(arguments, a => isShallow ? HoldsSecret(a.Text) : HoldsSecret(a)))
+        {
+            return function(arguments);
+        }
+
+        var marked = TryCall(function, arguments);
+        Value[] revealed = Array.ConvertAll(arguments, a => isShallow && a.Text is null ? a : MapTexts(a, Reveal));
+        var real = marked is null ? function(revealed) : TryCall(function, revealed);
+        return real is null ? marked : Combine(budget.Walk(marked ?? Value.Null), budget.Walk(real));
+    }
+
+    /// <summary>Parses a text. The scalars of a document that is a secret as a whole are secrets; its keys are not.</summary>
+    /// <param name="text">JSON or YAML.</param>
+    /// <param name="parse">Parses a text.</param>
+    /// <param name="isResource">True for a part of a resource's definition, whose names and hosts stay readable.</param>
+    public Value Decode(Value text, Func<Value, Value> parse, bool isResource)
+    {
+        if (text.Text?.Length != 2 || !HoldsSecret(text.Text))
+        {
+            return parse(text);
+        }
+
+        var document = parse(text with { Data = Reveal(text.Text) });
+        return isResource ? HideInSettings(document) : document.Copy(HideScalar);
+    }
+
+    private static Value? TryCall(Func<Value[], Value?> function, Value[] arguments)
+    {
+        try
+        {
+            return function(arguments);
+        }
+        catch (Exception wrong) when (wrong is EvaluationException { IsFinal: false } || Evaluation.IsWrongArgument(wrong))
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Copies a value with its keys and texts changed.</summary>
+    private static Value MapTexts(Value value, Func<string, string> change) =>
+        value.Data switch
+        {
+            string text => value with { Data = change(text) },
+            ValueSet set => value with { Data = new ValueSet(set.Select(item => MapTexts(item, change))) },
+            List<Value> items => value with { Data = items.ConvertAll(item => MapTexts(item, change)) },
+            ValueMap map => value with { Data = Value.MapOf(map.Select(e => (change(e.Key), MapTexts(e.Value, change)))).Data },
+            _ => value,
+        };
+
+    private bool HoldsSecret([NotNullWhen(true)] string? text) =>
+        symbols.HasSecrets && symbols.In(text).Any(symbol => symbol.Secret is not null);
+
+    private bool HoldsSecret(Value value) =>
+        HoldsSecret(value.Data as string)
+        || value.Map?.Any(e => HoldsSecret(e.Key) || HoldsSecret(e.Value)) == true
+        || (value.Data as List<Value>)?.Exists(HoldsSecret) == true;
+
+    private Value HideScalar(Value scalar) =>
+        scalar.Data switch
+        {
+            string text when !bool.TryParse(text, out _) => scalar with
+            {
+                Data = symbols.MarkKnownParts(Reveal(text)),
+                Encoded = null,
+            },
+            long or double when scalar.String.Length >= ShortestNumber => scalar with
+            {
+                Data = symbols.MarkSecret(scalar.String),
+            },
+            _ => scalar,
+        };
+
+    private Value Combine(Value marked, Value real)
+    {
+        if (MapTexts(marked, Reveal).IsSameAs(MapTexts(real, Reveal)))
+        {
+            return marked;
+        }
+
+        if (marked.Data is string known && real.Data is string text && HoldsSecret(known))
+        {
+            return marked with { Data = CombineTexts(known, text) };
+        }
+
+        return MapTexts(real.Copy(HideScalar), symbols.MarkKnownParts);
+    }
+
+    /// <summary>Keeps the start and the end that both texts share, such as the name in <c>lower("Orders-${secret}")</c>.</summary>
+    private string CombineTexts(string marked, string real)
+    {
+        var start = marked.AsSpan().CommonPrefixLength(real);
+        start -= start > 0 && char.IsHighSurrogate(real[start - 1]) ? 1 : 0;
+        var length = 0;
+        while (length < Math.Min(marked.Length, real.Length) - start && marked[^(length + 1)] == real[^(length + 1)])
+        {
+            length++;
+        }
+
+        length -= length > 0 && char.IsLowSurrogate(real[^length]) ? 1 : 0;
+        return real[..start] + symbols.MarkKnownParts(real[start..^length]) + real[^length..];
+    }
+}
