@@ -323,6 +323,8 @@ internal sealed class CodeReading
                 LoaderReason = reading.File.LoaderReason,
                 Files = reading.File.Sources.Length,
                 PackagesResolved = reading.References.PackagesResolved,
+                PackagesRestored = reading.References.PackagesRestored,
+                PackagesLocal = reading.References.PackagesLocal,
                 PackagesMissing = reading.References.PackagesMissing,
                 PackagesStubbed = reading.References.PackagesStubbed,
                 Candidates = reading.Facts.Candidates,

@@ -227,16 +227,17 @@ public sealed class ReferenceTests
                 "namespace Acme { public static class Client { public static void Call() { } } }",
                 dependencies: """<group targetFramework=".NETStandard2.0"><dependency id="Acme.Core" version="1.0.0" /></group>"""
             )
-            .WithPackage("Acme.Core", "1.0.5", "namespace Acme { public static class Core { public static void Ping() { } } }")
+            .WithPackage("Acme.Core", "1.0.0", "namespace Acme { public static class Core { public static void Ping() { } } }")
             .With(
                 "App.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="Acme.Client" Version="1.1.0" /><PackageReference Include="Acme.Gone" Version="1.0.0" /></ItemGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="Acme.Client" Version="1.2.0" /><PackageReference Include="Acme.Gone" Version="1.0.0" /></ItemGroup></Project>"""
             )
             .With("A.cs", "class A { void M() { Acme.Client.Call(); Acme.Core.Ping(); } }");
         Assert.Empty(repository.Compile("App.csproj").Errors());
         var model = await repository.ReadAsync();
         var load = Assert.Single(model.Projects).Load;
         Assert.Equal(2, load.PackagesResolved);
+        Assert.Equal(["Acme.Client/1.2.0", "Acme.Core/1.0.0"], load.PackagesLocal);
         Assert.Equal(["Acme.Gone"], load.PackagesMissing);
         Assert.Equal(
             "Packages not found, so calls into them can only be matched by name: Acme.Gone.",
@@ -260,7 +261,7 @@ public sealed class ReferenceTests
     }
 
     [Fact]
-    public void Packages_of_a_restored_project_come_from_its_assets_file()
+    public async Task Packages_of_a_restored_project_come_from_its_assets_file()
     {
         using var repository = new Repository()
             .WithPackage("Acme", "1.0.0", "public class One;", "lib/net8.0")
@@ -281,6 +282,9 @@ public sealed class ReferenceTests
                 """
             );
         Assert.Empty(repository.Compile("App.csproj").Errors());
+        var load = Assert.Single((await repository.ReadAsync()).Projects).Load;
+        Assert.Equal(["Acme/1.5.0"], load.PackagesRestored);
+        Assert.Empty(load.PackagesLocal);
     }
 
     [Theory]
@@ -340,18 +344,33 @@ public sealed class ReferenceTests
         Assert.NotNull(compilation.GetTypeByMetadataName("Microsoft.Extensions.Caching.StackExchangeRedis.RedisCacheOptions"));
     }
 
-    [Fact]
-    public void A_library_of_another_major_version_is_not_taken_for_the_wanted_one()
+    [Theory]
+    [InlineData("6.4.0", true)]
+    [InlineData("6.4", true)]
+    [InlineData("[6.4.0]", true)]
+    [InlineData("[6.4.0,7)", true)]
+    [InlineData("5.0.0", false)]
+    [InlineData("6.3.0", false)]
+    [InlineData("6.5.0", false)]
+    [InlineData("6.4.*", false)]
+    [InlineData("(6.4.0,7)", false)]
+    [InlineData("*", false)]
+    [InlineData("", false)]
+    public async Task Without_a_restore_only_exactly_the_requested_version_is_used(string requested, bool isUsed)
     {
-        var folders = PackageVersions.ParseRange("6.4.0");
-        Assert.Null(folders.Choose([PackageVersions.Parse("7.2.2")!]));
-        Assert.Equal(
-            "6.8.1",
-            folders
-                .Choose([PackageVersions.Parse("6.0.0")!, PackageVersions.Parse("6.8.1")!, PackageVersions.Parse("6.9.0")!])!
-                .ToNormalizedString()
-        );
-        Assert.Equal("6.0.0", folders.Choose([PackageVersions.Parse("6.0.0")!])!.ToNormalizedString());
+        using var repository = new Repository()
+            .WithPackage("Acme", "6.4.0", "public class One;")
+            .WithPackage("Acme", "6.8.1", "public class Two;")
+            .With(
+                "App.csproj",
+                $"""<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="Acme" Version="{requested}" /></ItemGroup></Project>"""
+            )
+            .With("A.cs", "class A;");
+
+        var load = Assert.Single((await repository.ReadAsync()).Projects).Load;
+
+        Assert.Equal(isUsed ? ["Acme/6.4.0"] : [], load.PackagesLocal.ToArray());
+        Assert.Equal(isUsed ? [] : ["Acme"], load.PackagesMissing.ToArray());
     }
 
     [Fact]

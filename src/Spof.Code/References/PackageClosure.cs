@@ -35,11 +35,8 @@ internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOn
             wanted[request.Id] = request;
             if (folders.Find(request.Id, request.Version) is not { } package)
             {
-                if (!found.ContainsKey(request.Id))
-                {
-                    missing.Add(request.Id);
-                }
-
+                found.Remove(request.Id);
+                missing.Add(request.Id);
                 continue;
             }
 

@@ -39,12 +39,11 @@ internal sealed class PackageFolders
         return Directory.Exists(path) ? [Path.GetFullPath(path)] : [];
     }
 
-    public LocalPackage? Find(string id, VersionRange range)
-    {
-        var installed = _versions.GetOrAdd(id, Versions);
-        var chosen = range.Choose(installed.Select(p => p.Version));
-        return chosen is null ? null : installed.First(p => p.Version.Equals(chosen));
-    }
+    /// <summary>Returns the package if a local folder has exactly the requested version; otherwise null.</summary>
+    public LocalPackage? Find(string id, VersionRange range) =>
+        range.GetExactVersion() is { } exact
+            ? _versions.GetOrAdd(id, Versions).FirstOrDefault(p => p.Version.Equals(exact))
+            : null;
 
     /// <summary>Assemblies to compile against: the nearest folder below <c>ref</c>, else below <c>lib</c>.</summary>
     public ImmutableArray<string> Assemblies(LocalPackage package, NuGetFramework framework) =>

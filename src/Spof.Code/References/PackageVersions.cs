@@ -2,7 +2,7 @@ using NuGet.Versioning;
 
 namespace Spof.Code.References;
 
-/// <summary>Chooses packages among those that lie on this machine.</summary>
+/// <summary>Parses the versions of package references.</summary>
 internal static class PackageVersions
 {
     /// <summary>What a reference asks for; any version where it names none, the newest ("*"), or none that is one.</summary>
@@ -14,14 +14,9 @@ internal static class PackageVersions
     public static NuGetVersion? Parse(string text) => NuGetVersion.TryParse(text, out var version) ? version : null;
 
     /// <summary>
-    /// The version to read out of those at hand: the lowest that satisfies the range, else the highest of the same major version,
-    /// else none. Another major version may have another API.
+    /// Returns the version that a restore asks for first: the inclusive lower bound. Null for a floating or open range, where the
+    /// feed decides. No other version may be read, or the result would depend on what other projects left on the machine.
     /// </summary>
-    public static NuGetVersion? Choose(this VersionRange range, IEnumerable<NuGetVersion> available)
-    {
-        var readable = available.Where(v => range.MinVersion is null || v.Major == range.MinVersion.Major).Order().ToArray();
-        return range.MinVersion is not { } min
-            ? readable.LastOrDefault()
-            : Array.Find(readable, v => range.Satisfies(v) && (!v.IsPrerelease || min.IsPrerelease)) ?? readable.LastOrDefault();
-    }
+    public static NuGetVersion? GetExactVersion(this VersionRange range) =>
+        range is { IsFloating: false, IsMinInclusive: true } ? range.MinVersion : null;
 }

@@ -7,7 +7,8 @@ namespace Spof.Code.References;
 /// <summary>A package that a restore chose.</summary>
 /// <param name="Folder">Full path of its folder; null when it is not at hand.</param>
 /// <param name="Assemblies">Full paths of the assemblies to compile against.</param>
-internal sealed record RestoredPackage(string? Folder, IReadOnlyList<string> Assemblies);
+/// <param name="Version">The version, as the assets file has it.</param>
+internal sealed record RestoredPackage(string? Folder, IReadOnlyList<string> Assemblies, string Version);
 
 /// <summary>What a restore wrote down in <c>project.assets.json</c> for one framework.</summary>
 /// <param name="Packages">Packages by id.</param>
@@ -132,7 +133,8 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
             {
                 packages[library.Name[..slash]] = new RestoredPackage(
                     roots.Select(r => Below(r, relative, "")).FirstOrDefault(Directory.Exists),
-                    assemblies
+                    assemblies,
+                    library.Name[(slash + 1)..]
                 );
             }
         }

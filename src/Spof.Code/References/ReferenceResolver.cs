@@ -29,6 +29,12 @@ internal sealed record ResolvedReferences
     /// <summary>Packages whose assemblies were found.</summary>
     public int PackagesResolved { get; init; }
 
+    /// <inheritdoc cref="LoadQuality.PackagesRestored"/>
+    public ImmutableArray<string> PackagesRestored { get; init; } = [];
+
+    /// <inheritdoc cref="LoadQuality.PackagesLocal"/>
+    public ImmutableArray<string> PackagesLocal { get; init; } = [];
+
     public ImmutableArray<string> PackagesStubbed { get; init; } = [];
 
     public ImmutableArray<string> PackagesMissing { get; init; } = [];
@@ -37,7 +43,7 @@ internal sealed record ResolvedReferences
 }
 
 /// <summary>
-/// Finds what a project compiles against: restored packages, else packages lying in the local folders, else the libraries that the tool brings;
+/// Finds what a project compiles against: restored packages, else the requested versions in the local folders, else the libraries that the tool brings;
 /// and the framework. References are shared by all projects.
 /// </summary>
 internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frameworks, PackageFolders folders)
@@ -105,7 +111,8 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
         var open = direct.Where(r => !found.Contains(r.Id)).ToLookup(r => unversioned.Contains(r.Id));
         var closure = PackageClosure.FollowDependencies(open[false], folders, project.Framework);
-        foreach (var package in closure.Found.Where(p => !found.Contains(p.Id)))
+        LocalPackage[] local = [.. closure.Found.Where(p => !found.Contains(p.Id))];
+        foreach (var package in local)
         {
             found.Add(package.Id);
             packages.Add(new PackageFolder(package.Id, package.Folder));
@@ -161,7 +168,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             gaps.Add(
                 new Gap(
                     root.At(project.Path),
-                    $"No scanned file specifies a version for {string.Join(", ", unstated)}; any version is accepted.",
+                    $"No scanned file specifies a version for {string.Join(", ", unstated)}; only a restore can choose one.",
                     GapKind.Note
                 )
             );
@@ -177,6 +184,8 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             ],
             Packages = [.. packages],
             PackagesResolved = found.Count,
+            PackagesRestored = [.. direct.Where(r => restored.ContainsKey(r.Id)).Select(r => $"{r.Id}/{restored[r.Id].Version}")],
+            PackagesLocal = [.. local.Select(p => $"{p.Id}/{p.Version.ToNormalizedString()}")],
             PackagesStubbed = [.. stoodIn[true]],
             PackagesMissing = unknown,
             Gaps = [.. gaps],

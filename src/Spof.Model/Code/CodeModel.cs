@@ -110,6 +110,18 @@ public sealed record LoadQuality
     /// <summary>Packages whose assemblies were found.</summary>
     public int PackagesResolved { get; init; }
 
+    /// <summary>
+    /// The referenced packages that the project's own restore chose, as <c>id/version</c>. Its assets file lists their dependencies.
+    /// Empty if the loader is not "source".
+    /// </summary>
+    public ImmutableArray<string> PackagesRestored { get; init; } = [];
+
+    /// <summary>
+    /// The packages, with their dependencies, that were not restored for this project but are in the machine's NuGet folder in exactly
+    /// the requested version, as <c>id/version</c>.
+    /// </summary>
+    public ImmutableArray<string> PackagesLocal { get; init; } = [];
+
     /// <summary>The names of packages that are not restored and for which the tool has no reference assemblies.</summary>
     public ImmutableArray<string> PackagesMissing { get; init; } = [];
 
