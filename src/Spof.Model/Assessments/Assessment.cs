@@ -38,6 +38,11 @@ public sealed record Assessment
     {
         get
         {
+            if (System.FindNeedOfUnreadRepository() is not null)
+            {
+                return AnswerBasis.TooLittle;
+            }
+
             var isDeployed = System.IsProductionRead;
             var isUnread = System.Gaps.Any(g => g.Deploys is not null);
             var standsIn = System.Targets.Any(t => t.StandsInFor is not null);

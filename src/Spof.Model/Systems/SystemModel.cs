@@ -40,6 +40,28 @@ public sealed record SystemModel
 
     public ImmutableArray<CodeProject> Projects { get; init; } = [];
 
+    /// <summary>
+    /// Finds something that a merged system requires and that a repository that was not read may provide: an unresolved address, a host
+    /// that is not a third party, or the deployment of a program.
+    /// </summary>
+    /// <returns>Its name. Null if all repositories were read, or if they provide everything.</returns>
+    public string? FindNeedOfUnreadRepository()
+    {
+        if (!Gaps.Any(g => g.Subject == GapSubject.Repository))
+        {
+            return null;
+        }
+
+        var unresolved = JudgedTargets.SelectMany(t => t.Unlinked).Where(u => !u.IsSoft).Select(u => u.Text);
+        var undeclared = JudgedTargets.SelectMany(t => t.Components).Where(IsUndeclared).Select(c => c.Name);
+        return unresolved.Concat(undeclared).FirstOrDefault();
+
+        static bool IsUndeclared(Component component) =>
+            component.Repository is null
+                ? component.Kind != ComponentKind.ThirdParty || component.IsInOwnDomain
+                : !component.Projects.IsEmpty && component.Instances.IsUnknown;
+    }
+
     public ImmutableArray<CodeFinding> CodeFindings { get; init; } = [];
 
     /// <summary>True when a judged target says how the system runs in production.</summary>

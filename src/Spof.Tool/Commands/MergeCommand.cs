@@ -117,9 +117,12 @@ internal static class MergeCommand
                 {
                     var (affected, needed) =
                         replacing.Count == 0 ? default : FragmentMerge.Around(heads, replacing.Keys, settings);
+                    // A repository that was not read names nothing that it provides, so it may be needed.
                     Fragment[] opened =
                     [
-                        .. fragments.Values.Where(f => needed?.Contains(f.Head.Repository) != false).Select(FragmentSet.Open),
+                        .. fragments
+                            .Values.Where(f => f.Head.Error is not null || needed?.Contains(f.Head.Repository) != false)
+                            .Select(FragmentSet.Open),
                     ];
                     if (affected is not null && !scan.IsSilent(parsed))
                     {

@@ -138,6 +138,11 @@ internal static class Gate
             return $"inconclusive: {local.StandsInFor} was not read (use --target to treat the {form} as production)";
         }
 
+        if (assessment.System.FindNeedOfUnreadRepository() is { } need)
+        {
+            return $"inconclusive: a repository that was not read may provide '{SafeText.MakeSafe(need)}'";
+        }
+
         if (assessment.Basis == AnswerBasis.TooLittle)
         {
             var percent = Math.Floor((assessment.System.Coverage.Share ?? 0) * 100);

@@ -621,6 +621,59 @@ public sealed class MergeTests
         Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("pay", false, 4)]
+    [InlineData("pay", true, 4)]
+    [InlineData("mail", false, 0)]
+    [InlineData("mail", true, 0)]
+    public async Task A_merge_does_not_pass_if_an_unread_repository_may_provide_a_requirement(
+        string broken,
+        bool isChange,
+        int expected
+    )
+    {
+        const string Calls = "env: [{ name: TILL_URL, value: \"http://till\" }, { name: DB, value: \"postgres://books/books\" }]";
+        using var company = new Company()
+            .With("desk", new SmallSystem().Deploy("desk", 2, Calls).Deploy("books", 2))
+            .With("pay", new SmallSystem().Deploy("till", 2))
+            .With("mail", new SmallSystem().Deploy("mail", 2));
+        var all = await company.FragmentsAsync();
+        File.WriteAllBytes(company.FragmentOf(broken), File.ReadAllBytes(company.FragmentOf(broken))[..200]);
+
+        var (code, text, error) = await Shop.RunAsync([
+            "merge",
+            .. all,
+            .. isChange ? ["--changed", all[0]] : Array.Empty<string>(),
+        ]);
+
+        Assert.True(code == expected, text + error);
+        Assert.Equal(expected == 4, error.Contains("a repository that was not read may provide 'till", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_sample_is_inconclusive_without_the_repository_of_its_database()
+    {
+        using var folder = new TemporaryFolder().With("databases.spof.gz", "cut off");
+        var sample = Repository.Sample("Company");
+        foreach (var name in File.ReadAllLines(Path.Join(sample, "repos.txt")).Where(name => name != "databases"))
+        {
+            await Shop.RunAsync(
+                "fragment",
+                Path.Join(sample, name),
+                "--root",
+                Path.Join(sample, name),
+                "-o",
+                folder[name + ".spof.gz"]
+            );
+        }
+
+        var (code, text, error) = await Shop.RunAsync("merge", folder.Root, "--org", Path.Join(sample, "org.yml"));
+
+        Assert.Equal(4, code);
+        Assert.Contains("may provide 'ledger", error, StringComparison.Ordinal);
+        Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Two_different_fragments_of_one_name_are_refused()
     {
