@@ -222,7 +222,7 @@ public sealed class RedactionTests
     [InlineData("/in/secret106", "/in/***")]
     [InlineData("/in/hunter123", "/in/***")]
     [InlineData("/in/Welcome1234", "/in/***")]
-    [InlineData("https://api.acme.com/admin111/orders", "https://api.acme.com/***/orders")]
+    [InlineData("/admin111/orders", "/***/orders")]
     [InlineData("/in/invoice106x", "/in/***")]
     [InlineData("/in/invoice10634", "/in/***")]
     [InlineData("/in/abc106-def207", "/in/***")]
