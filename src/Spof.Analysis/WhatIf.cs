@@ -104,6 +104,17 @@ public static class WhatIf
         IEnumerable<string> nodeOrDomainIds
     ) => [.. nodeOrDomainIds.SelectMany(new FixCatalogue(new TargetIndex(target), system.Projects).For).Select(f => f.Id)];
 
+    /// <summary>Returns true if every advice of a stored result can be tried out. A damaged result, or one of another version, can name other fixes.</summary>
+    public static bool CanTryAllAdvice(Assessment assessment) =>
+        assessment
+            .Targets.Where(answer => !answer.Advice.IsEmpty)
+            .All(answer =>
+            {
+                var target = assessment.System.Targets.First(t => t.Id == answer.TargetId);
+                var fixes = FixesFor(assessment.System, target, NamedNode.AllInTarget(target).Select(node => node.Id));
+                return !answer.Advice.Select(advice => advice.Id).Except(fixes).Any();
+            });
+
     /// <summary>Ids of the components and domains that a person may mean by this text, as <see cref="NodeNames.Find"/> says.</summary>
     public static ImmutableArray<string> Find(DeploymentTarget target, string text) =>
         NodeNames.Find([.. NamedNode.AllInTarget(target)], text);

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
@@ -48,18 +49,34 @@ public static class SpofJson
         // At once: from a stream the serializer looks for the end of the arrays anew with every part that comes in.
         using var text = new MemoryStream(stream.CanSeek ? (int)Math.Min(stream.Length - stream.Position, Array.MaxLength) : 0);
         stream.CopyTo(text);
-        var document = JsonSerializer.Deserialize<SpofDocument>(
-            text.GetBuffer().AsSpan(0, (int)text.Length),
-            Options.TypeInfo<SpofDocument>()
-        ) ?? throw new JsonException("The document is empty.");
-        if (document.SchemaVersion.Split('.')[0] != SchemaVersion.Split('.')[0])
+        var bytes = text.GetBuffer().AsSpan(0, (int)text.Length);
+
+        // The version is the first member. Checking it first gives a better message than a member that another version lacks.
+        var reader = new Utf8JsonReader(bytes, isFinalBlock: false, state: default);
+        var startsWithVersion =
+            reader.Read()
+            && reader.Read()
+            && reader.TokenType == JsonTokenType.PropertyName
+            && reader.ValueTextEquals("schemaVersion"u8);
+        if (startsWithVersion && reader.Read())
         {
-            throw new JsonException(
-                $"The document has schema version {document.SchemaVersion}; this version of the tool reads {SchemaVersion}."
-            );
+            CheckVersion(Encoding.UTF8.GetString(reader.ValueSpan));
         }
 
-        return FromDocument(document);
+        var document = JsonSerializer.Deserialize(bytes, Options.TypeInfo<SpofDocument>())
+            ?? throw new JsonException("The document is empty.");
+        CheckVersion(document.SchemaVersion);
+        return JsonValidation.CheckReferences(FromDocument(document));
+    }
+
+    private static void CheckVersion(string version)
+    {
+        if (version.Split('.')[0] != SchemaVersion.Split('.')[0])
+        {
+            throw new JsonException(
+                $"The document has schema version {version}; this version of the tool reads {SchemaVersion}."
+            );
+        }
     }
 
     private static JsonSerializerOptions CreateCompact()
@@ -69,9 +86,10 @@ public static class SpofJson
             PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
             DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
             IgnoreReadOnlyProperties = true,
+            RespectNullableAnnotations = true,
             Encoder = VisibleJson.Encoder,
-            Converters = { new ImmutableArrayConverter() },
-            TypeInfoResolver = SpofJsonTypes.Default.WithAddedModifier(RequireArrays),
+            Converters = { new ImmutableArrayConverter(), new FiniteNumberConverter() },
+            TypeInfoResolver = SpofJsonTypes.Default.WithAddedModifier(JsonValidation.AddChecks),
         };
         foreach (var names in SpofJsonTypes.EnumerationNames)
         {
@@ -119,17 +137,6 @@ public static class SpofJson
                 new OneLineConverter<Unknown>(compact),
             },
         };
-    }
-
-    // An array that a constructor takes would else be left unset, which no reader of the model expects.
-    private static void RequireArrays(JsonTypeInfo type)
-    {
-        foreach (var member in type.Properties)
-        {
-            member.IsRequired |=
-                member is { AssociatedParameter: not null, PropertyType: { IsGenericType: true } array }
-                && array.GetGenericTypeDefinition() == typeof(ImmutableArray<>);
-        }
     }
 
     private static SpofDocument ToDocument(Assessment assessment)

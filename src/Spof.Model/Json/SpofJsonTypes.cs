@@ -60,7 +60,7 @@ internal sealed partial class SpofJsonTypes : JsonSerializerContext
     ];
 
     private static JsonStringEnumConverter<T> Names<T>()
-        where T : struct, Enum => new(JsonNamingPolicy.CamelCase);
+        where T : struct, Enum => new(JsonNamingPolicy.CamelCase, allowIntegerValues: false);
 }
 
 internal static class JsonOptionsExtensions

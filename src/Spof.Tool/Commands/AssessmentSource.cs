@@ -40,7 +40,10 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
         try
         {
             using var stream = File.OpenRead(NamedPath.Check(path));
-            return SpofJson.Read(stream);
+            var result = SpofJson.Read(stream);
+            return Analysis.WhatIf.CanTryAllAdvice(result)
+                ? result
+                : throw new JsonException("It recommends a fix that its system does not allow.");
         }
         catch (JsonException problem)
         {

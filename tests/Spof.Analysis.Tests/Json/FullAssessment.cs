@@ -84,9 +84,24 @@ internal static class FullAssessment
             Id = "k8s",
             Name = "Kubernetes",
             Kind = TargetKind.Kubernetes,
-            Components = [component],
+            Components =
+            [
+                component,
+                component with
+                {
+                    Id = "k8s:shop/Deployment/web",
+                },
+                component with
+                {
+                    Id = "host:api.example.com",
+                },
+            ],
             Dependencies = [dependency],
-            Domains = [new Domain("domain:zone/a", DomainKind.Zone, "a", "domain:region/eu", [evidence])],
+            Domains =
+            [
+                new Domain("domain:zone/a", DomainKind.Zone, "a", "domain:region/eu", [evidence]),
+                new Domain("domain:region/eu", DomainKind.Region, "eu", null, [evidence]),
+            ],
             EntryPoints =
             [
                 new EntryPoint
@@ -367,7 +382,7 @@ internal static class FullAssessment
                                 [
                                     ["orders-db", "orders-db"],
                                 ],
-                                Gains = [new AvailabilityGain("checkout", Mode.Write, 99.5, 99.95)],
+                                Gains = [new AvailabilityGain("k8s:shop/Ingress/web#/checkout", Mode.Write, 99.5, 99.95)],
                                 Worth = 2365.2,
                                 Cost = 3,
                             },

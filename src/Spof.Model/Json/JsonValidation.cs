@@ -1,0 +1,115 @@
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+
+namespace Spof.Model.Json;
+
+/// <summary>
+/// Rejects a stored result, baseline or fragment that is valid JSON but that this tool cannot have written.
+/// The analysis and the reports can then trust a model from a file as they trust one from a scan.
+/// </summary>
+internal static class JsonValidation
+{
+    /// <summary>The number of digits of a fingerprint that reports show.</summary>
+    private const int ShortFingerprint = 8;
+
+    /// <summary>A contract modifier. Reading the type then throws <see cref="JsonException"/> for a missing member or an inconsistent value.</summary>
+    public static void AddChecks(JsonTypeInfo type)
+    {
+        foreach (var member in type.Properties)
+        {
+            member.IsRequired |= IsAlwaysWritten(member);
+        }
+
+        if (type.Kind == JsonTypeInfoKind.Object)
+        {
+            type.OnDeserialized = Validate;
+        }
+    }
+
+    // RespectRequiredConstructorParameters does not fit: it also requires nullable parameters, and null values are not written.
+    private static bool IsAlwaysWritten(JsonPropertyInfo member)
+    {
+        if (member is not { AssociatedParameter: { } parameter, Get: not null })
+        {
+            return false;
+        }
+
+        var type = member.PropertyType;
+        if (type.IsGenericType && type.GetGenericTypeDefinition() == typeof(ImmutableArray<>))
+        {
+            return true;
+        }
+
+        var isOptionalValue = type.IsValueType && (parameter.IsMemberInitializer || member.ShouldSerialize is not null);
+        return !member.IsGetNullable && !parameter.HasDefaultValue && !isOptionalValue;
+    }
+
+    private static void Validate(object value)
+    {
+        var isValid = value switch
+        {
+            Count count => !(count.Min < 0 || count.Max < 0 || count.Min > count.Max),
+            Capacity capacity => capacity is { Load: >= 0, Assured: > 0, MaxUtilisation: > 0 and <= 1 },
+            Overload overload => overload.Capacity > 0,
+            Dependency dependency => dependency.Needed >= 0,
+            DomainShare share => share.Instances >= 0,
+            Gap gap => IsCounter(gap.Files),
+            LoadQuality load => new[] { load.Files, load.Candidates, load.Bound, load.MatchedByName }.All(IsCounter),
+            Finding finding => finding.Fingerprint.Length >= ShortFingerprint && !finding.Properties.Values.Contains(null),
+            SourceRepository repository => !repository.FileOwners.Values.Contains(null),
+            DeploymentTarget target => IsConsistent(target),
+            _ => true,
+        };
+        if (!isValid)
+        {
+            throw new JsonException($"An object of type {value.GetType().Name} has an invalid value or refers to a missing id.");
+        }
+    }
+
+    /// <summary>Checks the references of a result, whose targets are not stored in the shape of the model.</summary>
+    /// <exception cref="JsonException">An id is missing or occurs twice.</exception>
+    public static Assessment CheckReferences(Assessment assessment)
+    {
+        var targets = assessment.System.Targets;
+        var isValid =
+            AreUnique(targets.Select(target => target.Id))
+            && targets.All(IsConsistent)
+            && assessment.Targets.All(answer => IsAnswerTo(answer, targets.First(target => target.Id == answer.TargetId)))
+            && assessment.Findings.All(finding => finding.Class is null || targets.Any(target => target.Id == finding.TargetId));
+        return isValid ? assessment : throw new JsonException("An id is missing or occurs twice.");
+    }
+
+    private static bool IsAnswerTo(TargetAssessment answer, DeploymentTarget target) =>
+        target
+            .EntryPoints.Select(entryPoint => entryPoint.Id)
+            .ToHashSet()
+            .IsSupersetOf([
+                .. answer.EntryPoints.Select(cutSets => cutSets.EntryPointId),
+                .. answer.HigherOrders.Select(cutSets => cutSets.EntryPointId),
+                .. answer.Requests.Select(request => request.EntryPointId),
+                .. (answer.Availability?.EntryPoints ?? []).Select(estimate => estimate.EntryPointId),
+                .. answer.Advice.SelectMany(advice => advice.Effect.Gains).Select(gain => gain.EntryPointId),
+            ]);
+
+    private static bool IsConsistent(DeploymentTarget target)
+    {
+        var components = target.Components.Select(component => component.Id).ToHashSet();
+        var domains = target.Domains.Select(domain => domain.Id).ToHashSet();
+        return components.Count == target.Components.Length
+            && domains.Count == target.Domains.Length
+            && AreUnique(target.EntryPoints.Select(entryPoint => entryPoint.Id))
+            && target.EntryPoints.All(entryPoint => components.Contains(entryPoint.ComponentId))
+            && target.Dependencies.All(edge => components.Contains(edge.From) && edge.Targets.All(components.Contains))
+            && components.IsSupersetOf(target.Components.Select(component => component.PartOf).OfType<string>())
+            && target.Domains.All(domain => domain.ParentId is null || domains.Contains(domain.ParentId))
+            && target
+                .Components.SelectMany(c => c.Placements)
+                .SelectMany(p => p.Shares)
+                .All(share => domains.Contains(share.DomainId));
+    }
+
+    /// <summary>Reports add these numbers up. No project or folder has a million files or remote calls.</summary>
+    private static bool IsCounter(int value) => value is >= 0 and <= 1_000_000;
+
+    private static bool AreUnique(IEnumerable<string> ids) => ids.All(new HashSet<string>().Add);
+}
