@@ -377,4 +377,10 @@ public sealed class ProjectFileTests
     )]
     public void The_kind_follows_from_sdk_output_and_references(string project, ProjectKind kind) =>
         Assert.Equal(kind, Read(project).Kind);
+
+    [Theory]
+    [InlineData("net99.0", true)]
+    [InlineData("net100.0", false)]
+    public void A_target_framework_with_an_absurd_version_is_not_recognized(string moniker, bool isRecognized) =>
+        Assert.Equal(isRecognized, Projects.TargetFrameworks.Parse(moniker) is not null);
 }

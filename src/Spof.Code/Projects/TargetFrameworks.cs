@@ -6,6 +6,9 @@ namespace Spof.Code.Projects;
 /// <summary>What a build makes of a target framework such as <c>net10.0</c>, <c>netstandard2.0</c> or <c>net8.0-windows</c>.</summary>
 internal static class TargetFrameworks
 {
+    /// <summary>A higher version is a mistake. Each version up to it adds a preprocessor symbol.</summary>
+    private const int HighestMajorVersion = 99;
+
     private static readonly FrameworkReducer Reducer = new();
 
     /// <summary>.NET Framework assemblies, which the build takes with a warning where nothing else fits.</summary>
@@ -27,6 +30,7 @@ internal static class TargetFrameworks
         !string.IsNullOrWhiteSpace(moniker)
         && NuGetFramework.Parse(moniker.Trim()) is var framework
         && Symbols.ContainsKey(framework.Framework)
+        && framework.Version.Major <= HighestMajorVersion
             ? framework
             : null;
 

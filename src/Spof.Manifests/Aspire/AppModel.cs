@@ -149,7 +149,7 @@ internal sealed partial class AppModel : Instance, ILibrary
                 Find(one) is { } known ? new(known) : Program.UnknownOf(one)
             ),
             "AddResource" when call[0].Data is Instance own => new(AddOwn(own, call)),
-            ['A', 'd', 'd', ..] => Add(call) is { } added ? new(added, call.At) : null,
+            ['A', 'd', 'd', ..] when !call.IsRead => Add(call) is { } added ? new(added, call.At) : null,
             _ => null,
         };
 

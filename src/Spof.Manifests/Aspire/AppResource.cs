@@ -134,7 +134,7 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
     public Evidence ToEvidence(SourcePosition? place = null, string? text = null) =>
         new(EvidenceLayer.Manifest, place ?? at, text ?? $"'{name}' in the app model");
 
-    public override Value? Invoke(MethodCall call) => new ResourceCalls(model, this, call).Answer();
+    public override Value? Invoke(MethodCall call) => new ResourceCalls(model, this, call with { At = call.At ?? at }).Answer();
 
     public override bool? IsA(string type) =>
         type switch

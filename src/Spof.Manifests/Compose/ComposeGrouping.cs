@@ -24,7 +24,10 @@ internal sealed class ComposeGrouping(ManifestReading reading)
         var groups = new List<ComposeGroup>();
         foreach (var folder in folders)
         {
-            Folder(folder.Key, [.. folder.OrderBy(f => f.Name.Rank).ThenBy(f => f.File.Path, StringComparer.Ordinal)], groups);
+            var ordered = folder.OrderBy(f => f.Name.Rank).ThenBy(f => f.File.Path, StringComparer.Ordinal).ToList();
+            reading.Isolate(ordered[0].File.Start, "merging the Compose files of a folder", () =>
+                Folder(folder.Key, ordered, groups)
+            );
         }
 
         // A file that another one includes or extends is a part of that project.

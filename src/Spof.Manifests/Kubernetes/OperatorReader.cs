@@ -10,7 +10,7 @@ internal sealed class OperatorReader(ObjectSet objects)
     /// <summary>The routes from connection poolers to their stores. <see cref="Read"/> fills it.</summary>
     public List<RouteDeclaration> Routes { get; } = [];
 
-    /// <summary>A note for each resource that is turned off. <see cref="Read"/> fills it.</summary>
+    /// <summary>A note for each resource that is turned off, and an error for each invalid replica count. <see cref="Read"/> fills it.</summary>
     public List<Gap> Gaps { get; } = [];
 
     public List<(WorkloadDeclaration Workload, IReadOnlyList<NameDeclaration> Names)> Read()
@@ -130,12 +130,25 @@ internal sealed class OperatorReader(ObjectSet objects)
             );
         }
 
-        var count = numbers.Count == 0 ? part.DefaultCount : numbers.Sum(n => n?.Integer ?? part.DefaultCount);
+        var count = numbers.Count == 0 ? part.DefaultCount : numbers.Sum(n => (long)(n?.Integer ?? part.DefaultCount));
+        var negative = numbers.Find(n => n?.Integer < 0);
+        if (negative is not null || count > int.MaxValue)
+        {
+            Gaps.Add(
+                new Gap(
+                    (negative ?? stated!).At,
+                    $"The replica count of {resource.Kind} '{resource.Name}' is out of range.",
+                    GapKind.Error
+                )
+            );
+            return (Count.Unknown("the replica count is out of range"), resource.ToEvidence());
+        }
+
         var field = part.CountPath[(part.CountPath.LastIndexOf('/') + 1)..];
         var at = stated is null
             ? resource.ToEvidence()
             : new Evidence(EvidenceLayer.Manifest, stated.At, $"{field}: {stated.Integer}");
-        return (Count.Exactly(count), at);
+        return (Count.Exactly((int)count), at);
     }
 
     // With durability "preferred" the operator lowers the number while standbys are away; standbys of other clusters count as well.

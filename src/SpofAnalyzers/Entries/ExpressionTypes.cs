@@ -105,7 +105,7 @@ internal sealed class ExpressionTypes(ProgramCode code)
     private bool IsNamespace(ExpressionSyntax space, Frame frame) =>
         space is IdentifierNameSyntax or MemberAccessExpressionSyntax
         && FirstNameOf(space) is { } first
-        && char.IsUpper(first.Identifier.ValueText[0])
+        && char.IsUpper(first.Identifier.ValueText.FirstOrDefault())
         && code.Locals.Find(first.Identifier.ValueText, first) is null
         && frame.Owner?.Declared?.MembersNamed(first.Identifier.ValueText).Length is null or 0;
 

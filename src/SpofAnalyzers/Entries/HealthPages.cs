@@ -91,7 +91,8 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
                     n.Ancestors().TakeWhile(a => a is MemberAccessExpressionSyntax or InvocationExpressionSyntax)
                 )
             )
-            .OfType<InvocationExpressionSyntax>();
+            .OfType<InvocationExpressionSyntax>()
+            .Where(call => TreeNames.NameOf(call) is not null);
     }
 
     private IEnumerable<string> AskedBy(InvocationExpressionSyntax check)

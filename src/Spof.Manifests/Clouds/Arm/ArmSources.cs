@@ -133,6 +133,11 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
             {
                 return new(path) { Errors = [broken] };
             }
+            catch (Exception exception) when (!InternalErrors.IsCancellation(exception))
+            {
+                reading.AddGap(InternalErrors.ToGap(exception, file.Start, "parsing a Bicep or ARM file"));
+                return new(path);
+            }
         });
 
     private void Evaluate(CloudDeployment deployment)

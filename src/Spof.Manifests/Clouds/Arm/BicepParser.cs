@@ -14,7 +14,14 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
     public ArmTemplate ReadFile()
     {
         ReadDeclarations(ReadDeclaration);
+
+        // A syntax error drops a resource together with the nested ones that were read before the error.
+        var complete = _template.Resources.ToHashSet();
+        _template.Resources.RemoveAll(resource => !IsComplete(resource));
         return _template with { Errors = Errors };
+
+        bool IsComplete(ArmResource? resource) =>
+            resource is null || (complete.Contains(resource) && IsComplete(resource.Parent));
     }
 
     protected override Expression ReadOperand()

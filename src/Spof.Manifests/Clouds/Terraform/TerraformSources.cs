@@ -207,7 +207,9 @@ internal sealed class TerraformSources
         )
         {
             _reading.Cancellation.ThrowIfCancellationRequested();
-            foreach (var block in Parse(file, module.Errors).Blocks)
+            List<HclBlock> blocks = [];
+            _reading.Isolate(file.Start, "parsing a Terraform file", () => blocks = Parse(file, module.Errors).Blocks);
+            foreach (var block in blocks)
             {
                 if (
                     IsOverride(file)

@@ -181,7 +181,7 @@ internal static partial class ArgoCd
             .. generator.Entries.Values.Select(own => WithoutEmpty(own["template"])),
         ]) with
         {
-            At = set["template"].At,
+            At = set["template"].At ?? set.At,
         }
         from parameters in IsSameOnAllClusters(generator, template, set)
             ? [AnyCluster()]

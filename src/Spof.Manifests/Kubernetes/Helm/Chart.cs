@@ -181,6 +181,7 @@ internal sealed class Chart
                     is IOException
                         or InvalidDataException
                         or UnauthorizedAccessException
+                        or ArgumentException
                         or FormatException
                         or NotSupportedException
                         or OverflowException

@@ -22,7 +22,7 @@ internal static partial class Fields
                 .Replace(@"\/", "\0", StringComparison.Ordinal)
                 .Split('/', StringSplitOptions.RemoveEmptyEntries),
             (at, key) =>
-                (at.Value.Data is List<Value> ? ItemsOf(at.Value) : [at]).SelectMany(item =>
+                (at.Value.Data is List<Value> ? ListMaps(at.Value, creates) : [at]).SelectMany(item =>
                     Key(item, key.Replace('\0', '/'), creates)
                 )
         );
@@ -71,6 +71,12 @@ internal static partial class Fields
 
     private static IEnumerable<Field> ItemsOf(Value list) =>
         list.Items.Select((item, i) => new Field(item, value => list.Items[i] = value));
+
+    /// <exception cref="EvaluationException">A field is to be created in an item that is null.</exception>
+    private static IEnumerable<Field> ListMaps(Value list, bool creates) =>
+        creates && list.Items.Find(item => item.IsNull) is { } empty
+            ? throw new EvaluationException("a list has an empty item where a map is expected", empty.At ?? list.At)
+            : ItemsOf(list);
 
     private static Field[] Key(Field at, string key, bool creates)
     {
