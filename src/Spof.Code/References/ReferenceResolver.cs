@@ -307,7 +307,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
     private static bool IsNamed(string path, string assembly) =>
         Path.GetFileNameWithoutExtension(path.AsSpan()).Equals(assembly, StringComparison.OrdinalIgnoreCase);
 
-    private MetadataReference Metadata(string path) => _metadata.GetOrAdd(path, static p => MetadataReference.CreateFromFile(p));
+    private MetadataReference Metadata(string path) => _metadata.GetOrAdd(path, LoadedAssemblies.Load);
 
     private Version? AssemblyVersion(string path) => _versions.GetOrAdd(path, static p =>
         {
