@@ -107,7 +107,8 @@ internal sealed class SettingsOverlay(SpofSettings settings)
     {
         foreach (var (id, node) in fallbacks.Where(f => f.Value.Fallback != FallbackKind.None))
         {
-            _withFallback.UnionWith(graph.Find(id)!.Aliases.Prepend(id));
+            // Another entry can ignore the node, which removes it from the graph.
+            _withFallback.UnionWith((graph.Find(id)?.Aliases ?? []).Prepend(id));
         }
 
         graph.ReplaceDependencies(d =>

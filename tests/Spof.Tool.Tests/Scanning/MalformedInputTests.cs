@@ -2,10 +2,11 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using Spof.Model;
 using Spof.Tool.Scanning;
+using Spof.Tool.Settings;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>Each of these inputs once caused an internal error. It is now an ordinary gap, and the healthy file beside it is reported.</summary>
+/// <summary>Each of these inputs once caused an internal error. It is now read or is an ordinary gap, and the healthy file beside it is reported.</summary>
 public sealed class MalformedInputTests
 {
     private const string Healthy = """
@@ -132,6 +133,17 @@ public sealed class MalformedInputTests
         Assert.Contains(Assert.Single(system.Projects).Entries, entry => entry.Name == "GET /hours");
     }
 
+    [Fact]
+    public async Task A_node_with_a_fallback_can_also_be_ignored()
+    {
+        var system = await ScanAsync(
+            ("k8s/cache.yaml", Healthy.Replace("healthy", "cache", StringComparison.Ordinal)),
+            ("spof.yml", "version: 1\nnodes: [{ match: cache, fallback: cache }, { match: 'k8s:*/Deployment/c*', ignore: true }]")
+        );
+
+        Assert.DoesNotContain(system.Targets.SelectMany(target => target.Components), component => component.Name == "cache");
+    }
+
     private static async Task AssertGapAsync(string expected, params (string Path, string Text)[] files)
     {
         var system = await ScanAsync(files);
@@ -153,7 +165,7 @@ public sealed class MalformedInputTests
         {
             Folder = folder.Root,
             Root = folder.Root,
-            Settings = SpofSettings.Default,
+            Settings = SettingsFile.Load(null, folder.Root, folder.Root),
         };
 
         var system = (await Scan.RunAsync(request, null, TestContext.Current.CancellationToken)).System;
