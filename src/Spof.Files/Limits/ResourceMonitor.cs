@@ -132,7 +132,7 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
     {
         // The most expensive unit, or else the innermost phase.
         var work = _running.OrderBy(work => work.CpuSeconds).Last();
-        var place = work.At is null ? "" : $" ({work.At.Path})";
+        var place = work.At is null or { Path: "." } ? "" : $" ({work.At.Path})";
         return $"The scan exceeded its limit of {limit.ToString(CultureInfo.InvariantCulture)} while {work.Phase}{place}. Nothing was written. {ScanBudget.Advice}";
     }
 }

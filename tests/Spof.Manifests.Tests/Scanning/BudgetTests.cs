@@ -1,6 +1,10 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using System.Text.RegularExpressions;
 using Spof.Files;
+using Spof.Manifests.Expressions;
+using Spof.Manifests.Kubernetes;
+using Spof.Manifests.Scanning;
 using Spof.Manifests.Values;
 using Spof.Model;
 
@@ -280,6 +284,19 @@ public sealed class BudgetTests
         var gap = Assert.Single(shared.ListMissingGaps([]));
         Assert.Equal(Unit, gap.At);
         Assert.Contains("limit on memory", gap.Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_search_that_times_out_stops_its_unit()
+    {
+        var reading = new ManifestReading(new FileSet(".", [], 0), "Production");
+
+        new Rendering(reading, "Helm", Unit).Try(Unit, () => throw new RegexMatchTimeoutException());
+        new Evaluation(reading, new(), "Terraform", new("main.tf", 1)).Try(null, () => throw new RegexMatchTimeoutException());
+
+        var gaps = reading.ToModel().Gaps;
+        Assert.Equal(["main.tf", Unit.Path], gaps.Select(gap => gap.At.Path));
+        Assert.All(gaps, gap => Assert.True(gap is { IsOverLimit: true, IsInternalError: false }));
     }
 
     [Theory]

@@ -1,4 +1,5 @@
 using Spof.Model.Json;
+using Spof.Tool.Scanning;
 using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Scanning;
@@ -89,6 +90,26 @@ public sealed class LimitFactorTests
 
         Assert.Equal((2, ""), (code, output));
         Assert.Matches(@"spof: The scan exceeded its limit of .+ while \w+ing .*--limit-factor", error);
+    }
+
+    [Theory]
+    [InlineData(10, true)]
+    [InlineData(5_000_000, false)]
+    public async Task Only_a_complete_answer_is_kept_for_the_next_scan(int numbers, bool isKept)
+    {
+        using var folder = new TemporaryFolder()
+            .With("shop/deploy/app.yaml", Shop.Manifest)
+            .With("shop/chart/Chart.yaml", "name: list")
+            .With("shop/chart/templates/list.yaml", "{{ $_ := until " + numbers + " }}");
+        var cache = Directory.CreateDirectory(folder["cache"]);
+
+        await SpofProcess.RunAsync(
+            ["scan", folder["shop"]],
+            new Dictionary<string, string> { [CacheLocation.Variable] = cache.FullName }
+        );
+
+        var kept = cache.EnumerateFiles("*", SearchOption.AllDirectories).Select(file => File.ReadAllText(file.FullName));
+        Assert.Equal(isKept, kept.Any(text => text.Contains("orders-db", StringComparison.Ordinal)));
     }
 
     private static Shop CreateShopWithLoop()
