@@ -78,6 +78,16 @@ public sealed class CloudFormationTests
             )
         );
 
+    [Fact]
+    public void A_missing_nested_template_is_a_gap_even_if_a_sibling_folder_has_a_file_of_that_name()
+    {
+        const string Stack =
+            "  Inner: { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: 'https://files.example.com/services/orders/stack.yaml' } }";
+        using var tree = new TempTree([("main.yaml", Head + Stack), ("services/billing/stack.yaml", "Resources: { T: { Type: 'AWS::SNS::Topic' } }")]);
+
+        Assert.Contains(ManifestReader.Read(new() { Root = tree.Root }, TestContext.Current.CancellationToken).Gaps, gap => gap.Reason.Contains("the template of the stack 'Inner'", StringComparison.Ordinal));
+    }
+
     private static string[] Resources(string text, params (string, string)[] more)
     {
         using var tree = new TempTree([("main.yaml", Head + text), .. more]);
