@@ -1,3 +1,5 @@
+using Spof.Analysis.Findings;
+
 namespace Spof.Analysis.Changes;
 
 /// <summary>Creates the baseline of a result.</summary>
@@ -53,7 +55,15 @@ public static class BaselineBuilder
                 f.Place?.At.Path,
                 f.Stops,
                 f.Fingerprint
-            ))
+            )
+            {
+                CheckedDependencies = int.TryParse(
+                    f.Properties.GetValueOrDefault(WeaknessFindings.CheckedDependencies),
+                    out var count
+                )
+                    ? count
+                    : null,
+            })
             .OrderBy(f => f.RuleId, StringComparer.Ordinal)
             .ThenBy(f => f.NodeId, StringComparer.Ordinal)
             .ThenBy(f => f.Fingerprint, StringComparer.Ordinal);

@@ -217,17 +217,39 @@ public sealed class Comparison
             where entryPoint is not null && Earlier(before!.TargetId, entryPoint).Any(e => !stopped.Contains(e.Id))
             select id;
         var alsoStops = DescribeByService(now.TargetId, [.. added]);
-        ChangeKind? kind =
-            now.IsAccepted ? (before?.IsAccepted == true && alsoStops.IsEmpty ? null : ChangeKind.Accepted)
-            : before is null or { IsAccepted: true } ? ChangeKind.New
-            : now.Level < before.Level ? (now.Verdict == Verdict.Possible ? ChangeKind.Uncertain : ChangeKind.Better)
-            : now.Level > before.Level
-            || !alsoStops.IsEmpty
-            || (now.StopsAlone && _today[now.Fingerprint].Instances < before.Instances)
-                ? ChangeKind.Worse
-            : now.Place?.At.Path != before.Path ? ChangeKind.Moved
-            : null;
-        return kind is { } changed ? new(changed, now, before, alsoStops) : null;
+        return Classify(now, before, stopsMore: !alsoStops.IsEmpty) is { } kind ? new(kind, now, before, alsoStops) : null;
+    }
+
+    private ChangeKind? Classify(Finding now, KnownFinding? before, bool stopsMore)
+    {
+        if (now.IsAccepted)
+        {
+            return before?.IsAccepted == true && !stopsMore ? null : ChangeKind.Accepted;
+        }
+
+        if (before is null or { IsAccepted: true })
+        {
+            return ChangeKind.New;
+        }
+
+        if (now.Level < before.Level)
+        {
+            return now.Verdict == Verdict.Possible ? ChangeKind.Uncertain : ChangeKind.Better;
+        }
+
+        var current = _today[now.Fingerprint];
+        var hasFewerInstances = now.StopsAlone && current.Instances < before.Instances;
+        if (
+            now.Level > before.Level
+            || stopsMore
+            || hasFewerInstances
+            || current.CheckedDependencies > before.CheckedDependencies
+        )
+        {
+            return ChangeKind.Worse;
+        }
+
+        return now.Place?.At.Path != before.Path ? ChangeKind.Moved : null;
     }
 
     private ImmutableArray<string> DescribeByService(string? targetId, string[] entryPointIds) =>

@@ -16,7 +16,7 @@ internal sealed class OutageFindings
     public OutageFindings(SystemDiff diff)
     {
         _diff = diff;
-        _addressesByName = diff.NewAddresses.ToLookup(a => a.Facts.Text.Split('.')[0], StringComparer.OrdinalIgnoreCase);
+        _addressesByName = diff.NewAddresses.ToLookup(a => a.FirstLabel, StringComparer.OrdinalIgnoreCase);
         _unknownsById = diff.Targets.SelectMany(t => t.Target.Unknowns).ToLookup(u => u.What, StringComparer.Ordinal);
         _stops = diff.System.Gaps.Where(g => g.Stopped is not null).ToLookup(g => g.Stopped!.Id, StringComparer.Ordinal);
     }
@@ -59,8 +59,6 @@ internal sealed class OutageFindings
                 .OfType<ChangeFinding>(),
         ]);
 
-    private static IEnumerable<string> GetIds(KnownComponent component) => component.Aliases.Prepend(component.Id);
-
     private static string DescribeCallers(IEnumerable<string> names)
     {
         string[] quoted = [.. names.Distinct().Select(name => $"'{name}'")];
@@ -75,18 +73,20 @@ internal sealed class OutageFindings
     private ChangeFinding? FindLoss(KnownComponent earlier)
     {
         ComponentState[] matches = [.. _diff.FindCurrent(earlier)];
-        var hosts = GetIds(earlier).Select(id => id[(id.LastIndexOf('/') + 1)..]).Append(earlier.Name);
 
         // A variable that no client reads is no call.
         AddressState[] addresses =
         [
-            .. hosts
+            .. earlier
+                .GetIds()
+                .Select(SystemDiff.GetLastSegment)
+                .Append(earlier.Name)
                 .Distinct(StringComparer.OrdinalIgnoreCase)
                 .SelectMany(host => _addressesByName[host])
                 .Where(a => a.Facts is { IsRequired: true } or { Technology: not null })
                 .Where(_reported.Add),
         ];
-        var services = GetIds(earlier).SelectMany(id => _unknownsById[id]);
+        var services = earlier.GetIds().SelectMany(id => _unknownsById[id]);
         var emptyService = earlier.Usage == ComponentUsage.Optional ? null : services.FirstOrDefault();
         var finding = Array.Find(matches, c => c.Facts is { IsDeployed: true } && c.Component.Instances.Max != 0) is { } running
             ? FindDisconnection(earlier, running, addresses, emptyService)
@@ -217,7 +217,7 @@ internal sealed class OutageFindings
 
     private (string State, SourcePosition? At)? FindStop(KnownComponent earlier, ComponentState? rest)
     {
-        if (GetIds(earlier).SelectMany(id => _stops[id]).FirstOrDefault() is { } gap)
+        if (earlier.GetIds().SelectMany(id => _stops[id]).FirstOrDefault() is { } gap)
         {
             return (gap.Stopped!.State, gap.At);
         }

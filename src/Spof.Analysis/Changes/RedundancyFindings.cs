@@ -7,6 +7,7 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
 {
     private const string Fix = "Restore the redundancy, or accept the risk.";
 
+    /// <summary>The new, worse and newly accepted findings about a failure, by each component that fails.</summary>
     private readonly ILookup<(string? TargetId, string NodeId), FindingChange> _failures = changes
         .Where(c => c is { Kind: <= ChangeKind.Accepted, Now: { IsAboutFailure: true, Nodes.IsEmpty: true } })
         .SelectMany(
@@ -21,10 +22,40 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
             .Select(Find)
             .OfType<ChangeFinding>();
 
-    private static string DescribeCounts(KnownComponent earlier, KnownComponent current) =>
-        current.Instances < earlier.Instances
-            ? $" It runs {Phrases.Count(current.Instances.Value, "instance", "instances")} instead of {earlier.Instances}."
-            : "";
+    /// <summary>Returns the loss as the predicate of a sentence, and whether it is about placement; null if nothing is lost.</summary>
+    private static (string Text, bool IsPlacement)? DescribeLoss(
+        KnownComponent earlier,
+        KnownComponent current,
+        FindingChange[] warnings
+    )
+    {
+        // If a standby that was a separate workload is deleted, only the new finding about the primary shows it.
+        var hasLostStandby =
+            earlier.Usage == ComponentUsage.Required
+            && Array.Exists(warnings, c => c is { Before: null, Now.Class: FailureClass.Instance });
+        FailureClass[] lost = [.. earlier.Survives.Except(current.Survives)];
+        if (hasLostStandby || lost.Contains(FailureClass.Instance))
+        {
+            return ("no longer survives the failure of an instance", false);
+        }
+
+        if (
+            earlier.Survives.Contains(FailureClass.Instance)
+            && current.ConfinedTo.Except(earlier.ConfinedTo).ToArray() is [var confined, ..]
+        )
+        {
+            return ($"now depends on a single {confined.ToString().ToLowerInvariant()}", true);
+        }
+
+        if (lost is [var domain, ..])
+        {
+            return ($"is no longer guaranteed to survive the failure of a {domain.ToString().ToLowerInvariant()}", true);
+        }
+
+        return warnings.Length > 0 && current.Instances < earlier.Instances
+            ? ("has less spare capacity for a failure", false)
+            : null;
+    }
 
     private ChangeFinding? Find(ComponentState current)
     {
@@ -39,57 +70,20 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
             return null;
         }
 
-        var name = current.Facts.Name;
-        var counts = DescribeCounts(earlier, current.Facts);
-        FailureClass[] lost = [.. earlier.Survives.Except(current.Facts.Survives)];
-        if (lost is [> FailureClass.Instance and var domain, ..])
+        if (
+            DescribeLoss(earlier, current.Facts, [.. failures.Where(c => c.Now!.Level == FindingLevel.Warning)])
+            is not var (loss, isPlacement)
+        )
         {
-            var placements = current.Component.Placements.SelectMany(p => p.Evidence);
-            var problem =
-                $"'{name}' is no longer guaranteed to survive the failure of a {domain.ToString().ToLowerInvariant()}.{counts}";
-            return ChangeFinding.Create(
-                ChangeRules.LostRedundancy,
-                current,
-                problem,
-                Fix,
-                placements.Concat(current.Component.Evidence).Distinct()
-            );
+            return null;
         }
 
-        return lost.Length > 0 || failures.Any(c => IsLostRedundancy(c, earlier, current.Facts))
-            ? ChangeFinding.Create(ChangeRules.LostRedundancy, current, DescribeLoss(), Fix, current.Component.Evidence)
-            : null;
-
-        string DescribeLoss()
-        {
-            var failure =
-                lost.Length > 0
-                    ? FailureClass.Instance
-                    : failures.First(c => IsLostRedundancy(c, earlier, current.Facts)).Now!.Class;
-            return failure switch
-            {
-                FailureClass.Instance => $"'{name}' no longer survives the failure of an instance.{counts}",
-                null => $"'{name}' has less spare capacity for a failure.{counts}",
-                _ => $"'{name}' no longer survives the failure of a {failure.Value.ToString().ToLowerInvariant()}.{counts}",
-            };
-        }
-    }
-
-    /// <summary>Recognizes a loss that only a warning shows: fewer instances, a deleted standby, or replicas that are now pinned together.</summary>
-    private static bool IsLostRedundancy(FindingChange change, KnownComponent earlier, KnownComponent current)
-    {
-        if (change.Now!.Level < FindingLevel.Warning)
-        {
-            return false;
-        }
-
-        var isNewOrRaised = change.Before is null || change.Before.Level < change.Now.Level;
-        var wasRedundant = change.Now.Class switch
-        {
-            FailureClass.Instance => change.Before is null,
-            FailureClass.Host or FailureClass.Zone => isNewOrRaised && earlier.Survives.Contains(FailureClass.Instance),
-            _ => false,
-        };
-        return current.Instances < earlier.Instances || (wasRedundant && earlier.Usage == ComponentUsage.Required);
+        var counts =
+            current.Facts.Instances < earlier.Instances
+                ? $" It runs {Phrases.Count(current.Facts.Instances.Value, "instance", "instances")} instead of {earlier.Instances}."
+                : "";
+        var placements = isPlacement ? current.Component.Placements.SelectMany(p => p.Evidence) : [];
+        var chain = placements.Concat(current.Component.Evidence).Distinct();
+        return ChangeFinding.Create(ChangeRules.LostRedundancy, current, $"'{current.Facts.Name}' {loss}.{counts}", Fix, chain);
     }
 }

@@ -44,6 +44,9 @@ internal sealed class SystemDiff
     /// <summary>An input that is not read and that the baseline did not have. A component that seems missing may be declared there.</summary>
     public Gap? NewGap { get; }
 
+    /// <summary>Returns the name at the end of an id, such as "orders" of <c>k8s:shop/Service/orders</c>.</summary>
+    public static string GetLastSegment(string id) => id[(id.LastIndexOf('/') + 1)..];
+
     /// <summary>Returns the components of the result that may be the given one of the baseline, the best match first.</summary>
     public IEnumerable<ComponentState> FindCurrent(KnownComponent earlier) =>
         GetKeys(earlier).SelectMany(key => _currentByKey[key]);
@@ -59,7 +62,7 @@ internal sealed class SystemDiff
     private IEnumerable<string> GetKeys(KnownComponent component)
     {
         var scope = _sharedTargets.Contains(component.TargetId) ? component.TargetId : "";
-        string[] keys = [component.Id, .. component.Aliases, $"{component.Kind} {component.Name}", .. component.Projects];
+        string[] keys = [.. component.GetIds(), $"{component.Kind} {component.Name}", .. component.Projects];
         return keys.Select(key => $"{scope} {key}");
     }
 }

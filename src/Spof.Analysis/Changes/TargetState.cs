@@ -8,6 +8,9 @@ internal sealed record ComponentState(TargetState Target, Component Component, K
 /// <summary>An unresolved address with the facts that a baseline keeps about it.</summary>
 internal sealed record AddressState(TargetState Target, UnlinkedEndpoint Endpoint, KnownAddress Facts)
 {
+    /// <summary>The first label of the host, which is the name of a Service or of a cloud resource.</summary>
+    public string FirstLabel => Endpoint.Text.Split('.')[0];
+
     /// <summary>The evidence, starting with the line that sets the address.</summary>
     public IEnumerable<Evidence> Evidence =>
         Endpoint.Evidence.Reverse().OrderByDescending(hop => hop.Layer == EvidenceLayer.Config);
@@ -102,26 +105,13 @@ internal sealed class TargetState
         component is { PartOf: null, ServedBy: null, Projects.IsEmpty: true }
         && !component.Id.Contains('#', StringComparison.Ordinal);
 
-    private static IEnumerable<FailureClass> GetSurvivedFailures(Component component)
-    {
-        var redundancy = Redundancy.OfComponent(component with { Capacity = null }, Reading.Unfavourable, Mode.Write);
-        if (!component.CanFail || redundancy.Threshold < 2 || redundancy.PrimaryDecides)
-        {
-            yield break;
-        }
-
-        yield return FailureClass.Instance;
-        foreach (var (kind, failure) in new[] { (DomainKind.Host, FailureClass.Host), (DomainKind.Zone, FailureClass.Zone) })
-        {
-            if (component.Placements.Any(p => p.Kind == kind && GetMostTogether(p) < redundancy.Threshold))
-            {
-                yield return failure;
-            }
-        }
-    }
-
-    private static int? GetMostTogether(Placement placement) =>
-        placement.Shares.IsEmpty ? placement.Together.Max : placement.Shares.Max(s => s.Instances);
+    /// <summary>Returns the kinds of domain for which the condition holds of the number of instances in the fullest domain.</summary>
+    private static IEnumerable<FailureClass> FindDomains(Component component, Func<Count, bool> condition) =>
+        from placement in component.Placements
+        where placement.Kind is DomainKind.Host or DomainKind.Zone
+        where condition(placement.Shares.IsEmpty ? placement.Together : Count.Exactly(placement.Shares.Max(s => s.Instances)))
+        orderby placement.Kind
+        select placement.Kind == DomainKind.Host ? FailureClass.Host : FailureClass.Zone;
 
     private bool IsProxy(string id) =>
         _components.GetValueOrDefault(Services.GetOwnerId(id))?.Kind
@@ -149,6 +139,8 @@ internal sealed class TargetState
     private KnownComponent Describe(Component component)
     {
         var objects = component.RequiredObjects ?? [];
+        var redundancy = Redundancy.OfComponent(component with { Capacity = null }, Reading.Unfavourable, Mode.Write);
+        var isRedundant = component.CanFail && redundancy is { Threshold: > 1, PrimaryDecides: false };
         return new KnownComponent
         {
             TargetId = Target.Id,
@@ -163,7 +155,10 @@ internal sealed class TargetState
             IsEntryPoint = _entryPoints.Contains(component.Id),
             Instances = component.Instances.Min,
             IsRedundancyKnown = DecidingValues.Of([component], []).All(missing => missing is null),
-            Survives = [.. GetSurvivedFailures(component)],
+            Survives = isRedundant
+                ? [FailureClass.Instance, .. FindDomains(component, together => together.Max < redundancy.Threshold)]
+                : [],
+            ConfinedTo = [.. FindDomains(component, together => together.Min >= redundancy.Threshold)],
             Dependencies = _callees[component.Id].Distinct().Count(),
             DeclaredObjects = objects.Where(o => o.IsDeclared).DistinctBy(o => o.Name).Count(),
             MissingObjects = [.. objects.Select(o => o.DescribeMissing()).OfType<string>()],

@@ -11,6 +11,7 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
             .. diff.Components.SelectMany(FindMissingObjects),
             .. diff.Components.Select(FindUnmatchedProject).OfType<ChangeFinding>(),
             .. FindAddresses(),
+            .. FindRemovalsWithUnresolvedCallers(),
             .. changes.Select(FindUncertainty).OfType<ChangeFinding>(),
         ];
 
@@ -29,6 +30,9 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
         removed.AddRange(available.Values.SelectMany(same => same));
         return rest;
     }
+
+    private static string DescribeLink(UnlinkedEndpoint endpoint) =>
+        $"Set the address, or add a link in spof.yml. The entry is links: [{{ from: '{endpoint.From}', to: 'host:NAME' }}].";
 
     /// <summary>A single point of failure that becomes only possible would otherwise count as an improvement.</summary>
     private static ChangeFinding? FindUncertainty(FindingChange change)
@@ -145,14 +149,72 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
             var (caller, endpoint) = (address.Target.Services.GetOwnerId(address.Endpoint.From), address.Endpoint);
             var problem =
                 $"'{address.Facts.Caller}' may require '{endpoint.Describe()}', whose address is unresolved: {endpoint.Reason}.";
-            var fix =
-                $"Set the address, or add a link in spof.yml. The entry is links: [{{ from: '{endpoint.From}', to: 'host:NAME' }}].";
-            yield return new(ChangeRules.NewUnknown, caller, address.Facts.Caller, problem, fix, [.. address.Evidence])
+
+            yield return new(
+                ChangeRules.NewUnknown,
+                caller,
+                address.Facts.Caller,
+                problem,
+                DescribeLink(endpoint),
+                [.. address.Evidence]
+            )
             {
                 TargetId = address.Target.Target.Id,
                 Subject = $"{endpoint.Text}/{endpoint.Technology}",
             };
         }
+    }
+
+    /// <summary>
+    /// A removal looks clean if its callers were never linked to the component. It is doubtful if an unresolved address has a name that
+    /// the change removes, or if the address is for the kind of store that the change removes.
+    /// </summary>
+    private IEnumerable<ChangeFinding> FindRemovalsWithUnresolvedCallers()
+    {
+        AddressState[] addresses =
+        [
+            .. diff.Targets.SelectMany(t => t.Unresolved).Where(a => a.Facts.IsRequired && !outages.IsReported(a)),
+        ];
+        var byName = addresses.ToLookup(a => a.FirstLabel, StringComparer.OrdinalIgnoreCase);
+        var addedKinds = diff.Components.Where(c => diff.FindEarlier(c) is null).Select(c => c.Facts.Kind).ToHashSet();
+        foreach (var earlier in diff.Before.Components.Where(c => c is { IsDeployed: true, Usage: not ComponentUsage.Optional }))
+        {
+            var current = diff.FindCurrent(earlier).FirstOrDefault()?.Facts;
+            var lostNames = GetHostNames(earlier)
+                .Except(current is null ? [] : GetHostNames(current), StringComparer.OrdinalIgnoreCase);
+            var isLostStore =
+                current is null
+                && earlier.Kind.IsStore()
+                && earlier.Usage == ComponentUsage.Unknown
+                && !addedKinds.Contains(earlier.Kind);
+            var caller = lostNames.SelectMany(name => byName[name]).FirstOrDefault()
+                ?? Array.Find(addresses, a => isLostStore && a.Endpoint.Kind == earlier.Kind);
+            if (caller is not null)
+            {
+                var change = current is null ? "was removed" : $"no longer has the host name '{caller.FirstLabel}'";
+                var problem =
+                    $"'{earlier.Name}' {change}, and '{caller.Facts.Caller}' may reach it through the unresolved '{caller.Endpoint.Describe()}'.";
+                yield return new(
+                    ChangeRules.NewUnknown,
+                    earlier.Id,
+                    earlier.Name,
+                    problem,
+                    DescribeLink(caller.Endpoint),
+                    [.. caller.Evidence]
+                )
+                {
+                    TargetId = caller.Target.Target.Id,
+                };
+            }
+        }
+
+        // A Kubernetes workload is reached by the names of its Services, and other components by their own names.
+        static IEnumerable<string> GetHostNames(KnownComponent component) =>
+            component.GetIds().Any(id => id.StartsWith("k8s:", StringComparison.Ordinal))
+                ? component
+                    .Aliases.Where(id => id.Contains("/Service/", StringComparison.Ordinal))
+                    .Select(SystemDiff.GetLastSegment)
+                : [component.Name];
     }
 
     /// <summary>A variable with an unknown value need not be called. It counts only if it replaces a known dependency.</summary>

@@ -10,6 +10,9 @@ internal sealed class WeaknessFindings(TargetAnalysis analysis)
 {
     public const string Probe = "SPOF7009";
 
+    /// <summary>Property of a finding about a probe: the number of dependencies whose failure fails the probe.</summary>
+    public const string CheckedDependencies = "checkedDependencies";
+
     /// <summary>One for each probe and for each list of backends, however many dependencies or routes it has.</summary>
     public IEnumerable<Finding> All() =>
         analysis
@@ -17,10 +20,10 @@ internal sealed class WeaknessFindings(TargetAnalysis analysis)
                 d is { Strength: Strength.Hard, Weakness.Kind: not (WeaknessKind.NoFailover or WeaknessKind.TooFewCopies) }
             )
             .OrderBy(d => d.Weakness!.Kind)
-            .DistinctBy(d => d.Evidence[^1].At)
-            .Select(FromDependency);
+            .GroupBy(d => d.Evidence[^1].At)
+            .Select(same => FromDependency(same.First(), same.Count(d => d.Weakness!.Kind == same.First().Weakness!.Kind)));
 
-    private Finding FromDependency(Dependency dependency)
+    private Finding FromDependency(Dependency dependency, int count)
     {
         var (kind, reason, fix) = dependency.Weakness!;
         var component = analysis.Index.Components[analysis.Index.IndexOf(dependency.From)];
@@ -46,6 +49,9 @@ internal sealed class WeaknessFindings(TargetAnalysis analysis)
             Confidence = Confidences.WeakestHop(dependency.Evidence),
             Fix = fix.ToString(),
             Discriminator = kind.ToString(),
+            Properties = isProxy
+                ? ImmutableSortedDictionary<string, string>.Empty
+                : ImmutableSortedDictionary<string, string>.Empty.Add(CheckedDependencies, $"{count}"),
         }.In(analysis);
     }
 }

@@ -197,9 +197,24 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             OwnAnswers = [.. mounted.OwnAnswers],
             Exposures = [.. exposures.OrderBy(e => e.Id, StringComparer.Ordinal)],
             Traffic = [.. policies.Traffic],
-            Unknowns = [.. services.Unknowns, .. ingresses.Unknowns, .. mounted.Unknowns],
+            Unknowns =
+            [
+                .. services.Unknowns,
+                .. ingresses.Unknowns,
+                .. mounted.Unknowns,
+                .. declared.SelectMany(FindMissingKeys),
+            ],
         };
     }
+
+    private static IEnumerable<Unknown> FindMissingKeys(WorkloadDeclaration workload) =>
+        from required in workload.RequiredObjects
+        where required.MissingKey is not null
+        select new Unknown(
+            $"whether '{workload.Name}' can start",
+            $"{required.Name} has no key '{required.MissingKey}'",
+            required.At
+        );
 
     // A Service that a manifest declares stands before the same one that an operator is known to make.
     private static ImmutableArray<NameDeclaration> WithoutDoubles(

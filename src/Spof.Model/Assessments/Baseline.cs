@@ -88,6 +88,9 @@ public sealed record KnownComponent
     /// <summary>The single failures that it is guaranteed to survive, of an instance, a host and a zone.</summary>
     public ImmutableArray<FailureClass> Survives { get; init; } = [];
 
+    /// <summary>The kinds of failure domain, host and zone, of which one certainly takes it down.</summary>
+    public ImmutableArray<FailureClass> ConfinedTo { get; init; } = [];
+
     /// <summary>The number of other components that it is known to depend on.</summary>
     public required int Dependencies { get; init; }
 
@@ -96,6 +99,9 @@ public sealed record KnownComponent
 
     /// <summary>Its <see cref="Component.RequiredObjects"/> that are missing, in words.</summary>
     public ImmutableArray<string> MissingObjects { get; init; } = [];
+
+    /// <summary>Returns its id and its aliases.</summary>
+    public IEnumerable<string> GetIds() => Aliases.Prepend(Id);
 }
 
 /// <summary>The members of an <see cref="UnlinkedEndpoint"/> that identify it in a later scan.</summary>
@@ -120,7 +126,11 @@ public sealed record KnownFinding(
     string? Path,
     ImmutableArray<string> Stops,
     string Fingerprint
-);
+)
+{
+    /// <summary>For a finding about a probe, the number of dependencies whose failure fails the probe; otherwise null.</summary>
+    public int? CheckedDependencies { get; init; }
+}
 
 /// <summary>
 /// The members of an <see cref="EntryPoint"/> that identify its requests in a later scan, even if routes are regrouped.

@@ -31,6 +31,9 @@ public sealed record SystemChanges
     /// <summary>The settings of the gate that the change relaxes, in words, such as "gate.failOn from error to none".</summary>
     public ImmutableArray<string> RelaxedSettings { get; init; } = [];
 
+    /// <summary>The paths of the deployment files that the change edits and the scan does not read completely.</summary>
+    public ImmutableArray<string> UnreadEdits { get; init; } = [];
+
     /// <summary>The changes of errors and warnings.</summary>
     public IEnumerable<FindingChange> Notable => Findings.Where(c => c.Level >= FindingLevel.Warning);
 
@@ -48,6 +51,7 @@ public sealed record SystemChanges
     /// </summary>
     public bool IsSilent =>
         !IsWorse
+        && UnreadEdits.IsEmpty
         && Downtimes.IsEmpty
         && Notable.All(c => c.Kind == ChangeKind.Moved)
         && !Parts.Any(p => p is { Before: null, IsThirdParty: true });

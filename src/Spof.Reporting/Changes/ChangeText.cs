@@ -27,6 +27,8 @@ internal static class ChangeText
             },
             { Kind: ChangeKind.Worse, AlsoStops.IsEmpty: false } or { Before.IsAccepted: true, Kind: ChangeKind.Accepted } =>
                 $"It now also takes down {Phrases.List(change.AlsoStops, 4)}.",
+            { Kind: ChangeKind.Worse, Before.CheckedDependencies: { } count } when change.Now.Level == change.Before.Level =>
+                $"{change.Now.Message} The probe checked only {Phrases.Count(count, "dependency", "dependencies")} before.",
             { Kind: ChangeKind.Worse } when change.Now.Level == change.Before!.Level =>
                 $"{change.Now.Message} It ran {change.Before.Instances} instances before.",
             { Kind: ChangeKind.Accepted, Now.Acceptance: { } taken } => $"{change.Now.Message} Accepted {Words.Describe(taken)}",
@@ -62,6 +64,11 @@ internal static class ChangeText
         if (assessment.Changes?.RelaxedSettings is [_, ..] relaxed)
         {
             yield return $"This change relaxes the gate in spof.yml: {string.Join("; ", relaxed)}.";
+        }
+
+        if (assessment.Changes?.UnreadEdits is [_, ..] paths)
+        {
+            yield return $"The change edits deployment files that are not analyzed completely: {Phrases.List(paths, 3)}.";
         }
 
         var hidden = assessment.Changes?.Hidden ?? [];

@@ -54,6 +54,19 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
             moved.GetValueOrDefault(finding.Fingerprint) is { } line ? finding with { ChangedLine = line } : finding;
     }
 
+    /// <summary>Adds the changed files that deploy something and are not read completely. Their effect is not in the result.</summary>
+    public Assessment AddUnreadEdits(Assessment compared)
+    {
+        var unread = compared
+            .System.Gaps.Where(g => g is { Kind: GapKind.Unread, Deploys: not null })
+            .Select(g => g.At.Path)
+            .Distinct();
+        return compared with
+        {
+            Changes = compared.Changes! with { UnreadEdits = [.. unread.Where(path => GetHunks(path).Length > 0)] },
+        };
+    }
+
     [GeneratedRegex(@"^@@ \S+ \+(?<first>\d+)(,(?<count>\d+))? @@", RegexOptions.Multiline)]
     private static partial Regex HunkHeader { get; }
 

@@ -25,7 +25,13 @@ internal sealed record EarlierVersion(Baseline Baseline, string? Commit = null, 
             compared = await AddEffectsOfSettingsAsync(compared, request, Settings, cancellationToken);
         }
 
-        return Commit is null ? compared : new ChangedLines(request, Commit).MoveFindings(compared);
+        if (Commit is null)
+        {
+            return compared;
+        }
+
+        var lines = new ChangedLines(request, Commit);
+        return lines.AddUnreadEdits(lines.MoveFindings(compared));
     }
 
     private static IEnumerable<string> DescribeRelaxed(SpofSettings before, SpofSettings now)

@@ -83,9 +83,14 @@ public sealed class CloudFormationTests
     {
         const string Stack =
             "  Inner: { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: 'https://files.example.com/services/orders/stack.yaml' } }";
-        using var tree = new TempTree([("main.yaml", Head + Stack), ("services/billing/stack.yaml", "Resources: { T: { Type: 'AWS::SNS::Topic' } }")]);
+        using var tree = new TempTree([
+            ("main.yaml", Head + Stack),
+            ("services/billing/stack.yaml", "Resources: { T: { Type: 'AWS::SNS::Topic' } }"),
+        ]);
 
-        Assert.Contains(ManifestReader.Read(new() { Root = tree.Root }, TestContext.Current.CancellationToken).Gaps, gap => gap.Reason.Contains("the template of the stack 'Inner'", StringComparison.Ordinal));
+        Assert.Contains(ManifestReader.Read(new() { Root = tree.Root }, TestContext.Current.CancellationToken).Gaps, gap =>
+            gap.Reason.Contains("the template of the stack 'Inner'", StringComparison.Ordinal)
+        );
     }
 
     private static string[] Resources(string text, params (string, string)[] more)

@@ -93,9 +93,10 @@ public sealed class ChangeGateTests : IDisposable
     }
 
     [Theory]
-    [InlineData("web.yaml", AntiAffinity, "nodeName: worker-1", "'web' is no longer guaranteed to survive the failure of a host")]
+    [InlineData("web.yaml", AntiAffinity, "nodeName: worker-1", "'web' now depends on a single host")]
     [InlineData("web.yaml", AntiAffinity, "", "'web' is no longer guaranteed to survive the failure of a host")]
-    [InlineData("web.yaml", "podAntiAffinity", "podAffinity", "'web' is no longer guaranteed to survive the failure of a host")]
+    [InlineData("web.yaml", "podAntiAffinity", "podAffinity", "'web' now depends on a single host")]
+    [InlineData("blog.yaml", "containers:", "nodeName: worker-1\n      containers:", "'blog' now depends on a single host")]
     [InlineData("database.yaml", "instances: 3", "instances: 1", "'orders-db' no longer survives the failure of an instance")]
     public async Task Lost_redundancy_fails_the_default_gate(string file, string before, string after, string message)
     {
@@ -140,6 +141,39 @@ public sealed class ChangeGateTests : IDisposable
         );
 
         Assert.Empty(await ChangeAsync(0, () => Replace("ingress.yaml", "name: wiki", "name: knowledge")));
+    }
+
+    [Theory]
+    [InlineData("search.prod.svc.cluster.local", 4)]
+    [InlineData("index.prod.svc.cluster.local", 0)]
+    public async Task Removing_a_name_that_an_unresolved_address_may_mean_is_inconclusive(string host, int exitCode)
+    {
+        _shop.Write("deploy/search.yaml", CreateDeployment("search"));
+        _shop.Write("deploy/search-service.yaml", CreateService("search"));
+        Replace("blog.yaml", "env: []", $"env: [{{ name: SEARCH_URL, value: 'http://{host}' }}]");
+
+        var findings = await ChangeAsync(exitCode, () => Delete("search-service.yaml"));
+
+        Assert.Equal(
+            exitCode == 4,
+            findings.Any(f => f.Contains("no longer has the host name 'search'", StringComparison.Ordinal))
+        );
+    }
+
+    [Fact]
+    public async Task An_edit_of_a_deployment_file_that_is_not_read_is_in_the_comment()
+    {
+        const string Functions =
+            "service: reports\nprovider: { name: aws }\nfunctions: { export: { handler: Reports::Export, timeout: 10 } }\n";
+        _shop.Write("serverless.yml", Functions);
+        await Programs.CommitAsync(_shop.Folder);
+        Assert.Equal("", (await _shop.ScanAsync("--since", "HEAD", "--format", "comment")).Out);
+        _shop.Write("serverless.yml", Functions.Replace("10", "20", StringComparison.Ordinal));
+
+        var (code, comment, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "comment");
+
+        Assert.Equal(0, code);
+        Assert.Contains("not analyzed completely: serverless.yml", comment, StringComparison.Ordinal);
     }
 
     [Fact]
