@@ -41,6 +41,6 @@ internal sealed class SarifPlaces(Utf8JsonWriter json, SarifOptions options)
         var hashes = _lineHashes.GetOrAdd(at.Path, _ =>
             options.ReadFile?.Invoke(at.Path) is { } text ? LineHashes.HashLines(text) : []
         );
-        return at.Line <= hashes.Count ? hashes[at.Line - 1] : null;
+        return at.Line >= 1 && at.Line <= hashes.Count ? hashes[at.Line - 1] : null;
     }
 }

@@ -94,6 +94,19 @@ public sealed class DamagedFileTests : IDisposable
         Assert.Contains("is not a baseline", error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_result_whose_lines_are_zero_is_written_as_SARIF()
+    {
+        var (_, result, _) = await Shop.RunAsync("scan", _folder["shop"], "-o", "json=-");
+        _folder.With("spof.json", result.Replace("\"line\":1,", "\"line\":0,", StringComparison.Ordinal));
+
+        var (code, sarif, _) = await Shop.RunAsync("report", _folder["spof.json"], "-o", "sarif=-");
+
+        Assert.Contains("\"line\":1,", result, StringComparison.Ordinal);
+        Assert.Equal(0, code);
+        Assert.Contains("SPOF7001", sarif, StringComparison.Ordinal);
+    }
+
     public void Dispose() => _folder.Dispose();
 
     private async Task<(int Code, string Out, string Error)> MergeAsync(string path, string? value)
