@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Spof.Analysis;
 using Spof.Analysis.Changes;
 using Spof.Model.Json;
 using Spof.Tool.Baselines;

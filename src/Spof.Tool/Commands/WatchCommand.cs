@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Diagnostics;
 using System.Text;
 using System.Threading.Channels;
-using Spof.Analysis;
 using Spof.Analysis.Changes;
 using Spof.Files;
 using Spof.Model.Json;

@@ -3,7 +3,6 @@ using System.Text;
 using System.Text.Json;
 using System.Xml.Linq;
 using Markdig;
-using Spof.Analysis;
 using Spof.Analysis.Changes;
 using Spof.Manifests.Yaml;
 using Spof.Model;
