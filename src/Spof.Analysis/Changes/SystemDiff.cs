@@ -47,6 +47,9 @@ internal sealed class SystemDiff
     /// <summary>Returns the name at the end of an id, such as "orders" of <c>k8s:shop/Service/orders</c>.</summary>
     public static string GetLastSegment(string id) => id[(id.LastIndexOf('/') + 1)..];
 
+    /// <summary>Returns the id of the component's target if both sides have that target; otherwise an empty text.</summary>
+    public string GetScope(KnownComponent component) => _sharedTargets.Contains(component.TargetId) ? component.TargetId : "";
+
     /// <summary>Returns the components of the result that may be the given one of the baseline, the best match first.</summary>
     public IEnumerable<ComponentState> FindCurrent(KnownComponent earlier) =>
         GetKeys(earlier).SelectMany(key => _currentByKey[key]);
@@ -61,7 +64,7 @@ internal sealed class SystemDiff
     /// </summary>
     private IEnumerable<string> GetKeys(KnownComponent component)
     {
-        var scope = _sharedTargets.Contains(component.TargetId) ? component.TargetId : "";
+        var scope = GetScope(component);
         string[] keys = [.. component.GetIds(), $"{component.Kind} {component.Name}", .. component.Projects];
         return keys.Select(key => $"{scope} {key}");
     }

@@ -167,7 +167,7 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
 
     /// <summary>
     /// A removal looks clean if its callers were never linked to the component. It is doubtful if an unresolved address has a name that
-    /// the change removes, or if the address is for the kind of store that the change removes.
+    /// the change removes, or if the address may be for a store that the change removes without a replacement.
     /// </summary>
     private IEnumerable<ChangeFinding> FindRemovalsWithUnresolvedCallers()
     {
@@ -176,7 +176,11 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
             .. diff.Targets.SelectMany(t => t.Unresolved).Where(a => a.Facts.IsRequired && !outages.IsReported(a)),
         ];
         var byName = addresses.ToLookup(a => a.FirstLabel, StringComparer.OrdinalIgnoreCase);
-        var addedKinds = diff.Components.Where(c => diff.FindEarlier(c) is null).Select(c => c.Facts.Kind).ToHashSet();
+        var byKind = addresses.ToLookup(a => a.Endpoint.Kind);
+        var addedKinds = diff
+            .Components.Where(c => diff.FindEarlier(c) is null)
+            .Select(c => (diff.GetScope(c.Facts), c.Facts.Kind))
+            .ToHashSet();
         foreach (var earlier in diff.Before.Components.Where(c => c is { IsDeployed: true, Usage: not ComponentUsage.Optional }))
         {
             var current = diff.FindCurrent(earlier).FirstOrDefault()?.Facts;
@@ -186,9 +190,9 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
                 current is null
                 && earlier.Kind.IsStore()
                 && earlier.Usage == ComponentUsage.Unknown
-                && !addedKinds.Contains(earlier.Kind);
+                && !addedKinds.Contains((diff.GetScope(earlier), earlier.Kind));
             var caller = lostNames.SelectMany(name => byName[name]).FirstOrDefault()
-                ?? Array.Find(addresses, a => isLostStore && a.Endpoint.Kind == earlier.Kind);
+                ?? (isLostStore ? byKind[earlier.Kind].Concat(byKind[null]).FirstOrDefault() : null);
             if (caller is not null)
             {
                 var change = current is null ? "was removed" : $"no longer has the host name '{caller.FirstLabel}'";

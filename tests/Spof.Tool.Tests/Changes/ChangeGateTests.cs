@@ -160,6 +160,20 @@ public sealed class ChangeGateTests : IDisposable
         );
     }
 
+    [Theory]
+    [InlineData("{ name: DB_URL, valueFrom: { secretKeyRef: { name: from-vault, key: url } } }", 4)]
+    [InlineData("", 0)]
+    public async Task Removing_a_store_without_known_callers_passes_only_if_all_addresses_are_resolved(
+        string variable,
+        int exitCode
+    )
+    {
+        _shop.Write("deploy/archive.yaml", Database.Replace("orders-db", "archive", StringComparison.Ordinal));
+        Replace("blog.yaml", "env: []", $"env: [{variable}]");
+
+        await ChangeAsync(exitCode, () => Delete("archive.yaml"));
+    }
+
     [Fact]
     public async Task An_edit_of_a_deployment_file_that_is_not_read_is_in_the_comment()
     {

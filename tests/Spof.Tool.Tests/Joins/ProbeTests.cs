@@ -1,3 +1,4 @@
+using Spof.Analysis.Changes;
 using Spof.Model;
 using static Spof.Tool.Tests.Joins.SmallSystem;
 
@@ -42,6 +43,21 @@ public sealed class ProbeTests
                 }
                 """
             );
+
+    [Fact]
+    public async Task A_probe_that_checks_one_more_dependency_is_worse()
+    {
+        const string Second = """.AddUrlGroup(new Uri("https://api.stripe.com/health"))""";
+        var before = await Desk(Live, Tagged, "", Needed).ScanAsync(SpofSettings.Default);
+        var after = await Desk(Live, Tagged + Second, "", Needed).ScanAsync(SpofSettings.Default);
+
+        Assert.Contains(Comparison.Compare(after, BaselineBuilder.Build(before)).Changes!.Findings, c =>
+            c is { RuleId: "SPOF7009", Kind: ChangeKind.Worse }
+        );
+        Assert.DoesNotContain(Comparison.Compare(before, BaselineBuilder.Build(after)).Changes!.Findings, c =>
+            c.RuleId == "SPOF7009"
+        );
+    }
 
     [Theory]
     [InlineData(Live, Tagged, "", Needed, FindingLevel.Warning)]
