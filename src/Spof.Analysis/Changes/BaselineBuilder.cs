@@ -13,11 +13,7 @@ public static class BaselineBuilder
         return new(
             [.. GetFindings(assessment)],
             [.. system.JudgedTargets.SelectMany(t => t.EntryPoints, (t, e) => new KnownEntryPoint(t.Id, e.Id, e.Name, e.Routes))],
-            [
-                .. system
-                    .Targets.Where(t => t.Kind != TargetKind.Code)
-                    .Select(t => new KnownTarget(t.Id, t.Role == TargetRole.Judged)),
-            ],
+            [.. system.Targets.Where(t => t.Kind != TargetKind.Code).Select(DescribeTarget)],
             [.. targets.SelectMany(t => t.Components).Select(c => c.Facts)],
             [.. targets.SelectMany(t => t.Unresolved).Select(a => a.Facts)],
             [.. system.Gaps.Where(g => g.IsError).Select(g => g.At.Path).Distinct()],
@@ -68,4 +64,9 @@ public static class BaselineBuilder
             .ThenBy(f => f.NodeId, StringComparer.Ordinal)
             .ThenBy(f => f.Fingerprint, StringComparer.Ordinal);
     }
+
+    private static KnownTarget DescribeTarget(DeploymentTarget target) =>
+        target.Role == TargetRole.Judged
+            ? new(target.Id, IsAnalyzed: true, [.. target.Unknowns.Select(u => u.What).Distinct()])
+            : new(target.Id, IsAnalyzed: false, []);
 }

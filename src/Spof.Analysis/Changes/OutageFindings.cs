@@ -17,7 +17,10 @@ internal sealed class OutageFindings
     {
         _diff = diff;
         _addressesByName = diff.NewAddresses.ToLookup(a => a.FirstLabel, StringComparer.OrdinalIgnoreCase);
-        _unknownsById = diff.Targets.SelectMany(t => t.Target.Unknowns).ToLookup(u => u.What, StringComparer.Ordinal);
+        _unknownsById = diff
+            .Targets.SelectMany(t => t.Target.Unknowns)
+            .ExceptBy(diff.Before.Targets.SelectMany(t => t.Unknowns), u => u.What)
+            .ToLookup(u => u.What, StringComparer.Ordinal);
         _stops = diff.System.Gaps.Where(g => g.Stopped is not null).ToLookup(g => g.Stopped!.Id, StringComparer.Ordinal);
     }
 
@@ -153,6 +156,11 @@ internal sealed class OutageFindings
         Unknown? emptyService
     )
     {
+        if (earlier.Instances == 0 && rest is { Component.Instances.Max: 0 })
+        {
+            return null;
+        }
+
         var calls = rest?.Target.GetCalls(rest.Facts.Id).ToArray() ?? [];
         string[] callers =
         [
@@ -222,7 +230,7 @@ internal sealed class OutageFindings
             return (gap.Stopped!.State, gap.At);
         }
 
-        return rest is { Component.Instances.Max: 0 } && earlier.Instances != 0
+        return rest is { Component.Instances.Max: 0 }
             ? (StoppedWorkload.NoReplicas, rest.Component.Evidence.FirstOrDefault()?.At)
             : null;
     }

@@ -31,7 +31,8 @@ public sealed record Baseline(
 /// <summary>A deployment target in a baseline.</summary>
 /// <param name="Id">The id of the target.</param>
 /// <param name="IsAnalyzed">True if its findings count for the gate.</param>
-public sealed record KnownTarget(string Id, bool IsAnalyzed);
+/// <param name="Unknowns">The subjects of its <see cref="DeploymentTarget.Unknowns"/>, such as the id of a Service without pods.</param>
+public sealed record KnownTarget(string Id, bool IsAnalyzed, ImmutableArray<string> Unknowns);
 
 /// <summary>How much the entry points of tiers 0 to 2 depend on a component.</summary>
 public enum ComponentUsage

@@ -175,6 +175,41 @@ public sealed class ChangeGateTests : IDisposable
     }
 
     [Fact]
+    public async Task A_service_that_was_already_stopped_is_no_new_outage()
+    {
+        Directory.Delete(_shop.Path("deploy"), recursive: true);
+        _shop.Write(
+            "compose.yaml",
+            """
+            services:
+              web: { image: shop/web, ports: ['80'], depends_on: [mail], environment: { MAIL_URL: 'http://mail' } }
+              mail: { image: shop/mail, deploy: { replicas: 0 } }
+            """
+        );
+
+        Assert.Empty(await ChangeAsync(0, () => _shop.Write("notes.txt", "unrelated")));
+    }
+
+    [Fact]
+    public async Task A_module_that_is_no_longer_referenced_is_not_deployed()
+    {
+        const string Module = """
+            param name string
+            resource db 'Microsoft.DBforPostgreSQL/flexibleServers@2024-08-01' = { name: name, location: 'westeurope' }
+            """;
+        _shop.Write("azure/modules/db/main.bicep", Module);
+        _shop.Write("azure/shared/main.bicep", Module.Replace("name string", "name string = 'shared'", StringComparison.Ordinal));
+
+        var (_, json, _) = await _shop.ScanAsync("--format", "json");
+
+        var gaps = JsonElement.Parse(json).GetProperty("gaps").EnumerateArray();
+        var unused = gaps.Where(g =>
+            g.GetProperty("reason").GetString()!.Contains("no template references it", StringComparison.Ordinal)
+        );
+        Assert.Equal("azure/modules/db/main.bicep", Assert.Single(unused).GetProperty("at").GetProperty("path").GetString());
+    }
+
+    [Fact]
     public async Task An_edit_of_a_deployment_file_that_is_not_read_is_in_the_comment()
     {
         const string Functions =

@@ -1,5 +1,7 @@
 using Spof.Analysis;
+using Spof.Analysis.Changes;
 using Spof.Model;
+using Spof.Model.Json;
 
 namespace Spof.Tool.Tests.Laws;
 
@@ -37,6 +39,19 @@ public sealed class ChangeTests
                     );
                 }
             }
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Subjects))]
+    public async Task A_system_does_not_differ_from_its_own_baseline_file(string kind, string name)
+    {
+        foreach (var assessment in await LawSubjects.LoadAsync(kind, name))
+        {
+            using var file = new MemoryStream();
+            BaselineJson.Write(file, BaselineBuilder.Build(assessment));
+
+            Assert.Empty(Comparison.Compare(assessment, BaselineJson.Read(file.ToArray())!).Changes!.Findings);
         }
     }
 

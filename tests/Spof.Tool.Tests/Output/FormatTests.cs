@@ -52,7 +52,10 @@ public sealed class FormatTests : IDisposable
     [Fact]
     public async Task A_name_stays_text_in_Markdown()
     {
-        _shop.Write("empty.json", """{ "baselineVersion": 1, "findings": [], "entryPoints": [], "broken": [] }""");
+        _shop.Write(
+            "empty.json",
+            """{ "baselineVersion": 2, "findings": [], "entryPoints": [], "targets": [], "components": [], "unresolved": [], "broken": [], "unread": [] }"""
+        );
         var markdown = await HostileAsync("scan", "--format", "md", "--baseline", _shop.Path("empty.json"));
         var page = XElement.Parse(
             $"<body>{Markdown.ToHtml(markdown, new MarkdownPipelineBuilder().UsePipeTables().UseAutoLinks().Build())}</body>"

@@ -44,13 +44,13 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
         var tops = _templates.FindAll(path => !called.Contains(path)) is [_, ..] uncalled ? uncalled : _templates;
         var parameters = files.Where(IsParameters).Select(f => f.Path).ToLookup(path => TemplateOf(path, tops));
         var mains = tops.Where(IsMain).Select(RootedPath.Folder).ToHashSet();
+        var hasDeployment = tops.Exists(path => !IsInModulesFolder(path));
         foreach (var path in tops.Union(_templates.Where(t => parameters[t].Any(IsBicep))))
         {
-            var isUnused =
-                !parameters.Contains(path)
-                && !(IsMain(path) && !path.Split('/').Contains("modules"))
+            var isBelowMain =
+                !(IsMain(path) && !path.Split('/').Contains("modules"))
                 && RootedPath.FoldersAround(path).SkipLast(1).Any(mains.Contains);
-            if (isUnused)
+            if (!parameters.Contains(path) && (isBelowMain || (hasDeployment && IsInModulesFolder(path))))
             {
                 reading.AddGap(
                     new(
@@ -75,6 +75,9 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
             };
         }
     }
+
+    /// <summary>Returns true for <c>modules/db.bicep</c> and <c>modules/db/main.bicep</c>, but not for a deeper folder, which may be a service.</summary>
+    private static bool IsInModulesFolder(string path) => path.Split('/').SkipLast(1).TakeLast(2).Contains("modules");
 
     private static bool IsMain(string path) => Path.GetFileNameWithoutExtension(path) is "main" or "azuredeploy";
 

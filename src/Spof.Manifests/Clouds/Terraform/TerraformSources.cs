@@ -57,7 +57,11 @@ internal sealed class TerraformSources
             .ToList();
         var hasTerragrunt = _reading.Files.Paths.Any(path => RootedPath.FileName(path) == "terragrunt.hcl");
         var folders = tops.Where(folder =>
-                IsConfigured(folder) || !(hasTerragrunt || (folder.Split('/').Contains("modules") && tops.Exists(IsConfigured)))
+                IsConfigured(folder)
+                || !(
+                    hasTerragrunt
+                    || (folder.Split('/').Contains("modules", StringComparer.OrdinalIgnoreCase) && tops.Exists(IsConfigured))
+                )
             )
             .Union(stated.Select(s => s.Key))
             .ToList();
