@@ -18,7 +18,7 @@ internal static class ChangeFindings
         {
             found = outages.FindAll();
             var explained = found.Select(f => f.NodeId).ToHashSet(StringComparer.Ordinal);
-            var unknowns = new UnknownFindings(diff, outages).FindAll(changes);
+            var unknowns = new UnknownFindings(diff, outages).FindAll(changes, hasOutage: found.Count > 0);
             var losses = new RedundancyFindings(diff, changes).FindAll();
             found.AddRange(unknowns.Concat(losses).Where(f => !explained.Contains(f.NodeId)));
         }

@@ -56,6 +56,7 @@ internal sealed class OutageFindings
         ReplaceUncertain([
             .. _diff.Before.Components.Where(c => c.IsDeployed).Select(FindLoss).OfType<ChangeFinding>(),
             .. _diff.Components.SelectMany(FindMissingKeys),
+            .. FindLostEntryPoints(),
             .. _diff
                 .NewAddresses.Where(a => a.Facts.IsRequired && !IsReported(a))
                 .Select(FindMisspelling)
@@ -90,10 +91,10 @@ internal sealed class OutageFindings
                 .Where(_reported.Add),
         ];
         var services = earlier.GetIds().SelectMany(id => _unknownsById[id]);
-        var emptyService = earlier.Usage == ComponentUsage.Optional ? null : services.FirstOrDefault();
+        var brokenService = earlier.Usage == ComponentUsage.Optional ? null : services.FirstOrDefault();
         var finding = Array.Find(matches, c => c.Facts is { IsDeployed: true } && c.Component.Instances.Max != 0) is { } running
-            ? FindDisconnection(earlier, running, addresses, emptyService)
-            : FindAbsence(earlier, matches.FirstOrDefault(), addresses, emptyService);
+            ? FindDisconnection(earlier, running, addresses, brokenService)
+            : FindAbsence(earlier, matches.FirstOrDefault(), addresses, brokenService);
         if (finding is null)
         {
             return null;
@@ -108,19 +109,19 @@ internal sealed class OutageFindings
         KnownComponent earlier,
         ComponentState current,
         AddressState[] addresses,
-        Unknown? emptyService
+        Unknown? brokenService
     )
     {
         var name = current.Facts.Name;
-        if (emptyService is not null)
+        if (brokenService is not null)
         {
-            var problem = $"'{name}' no longer receives requests: {emptyService.Reason}.";
-            Evidence[] chain = emptyService.At is { } at ? [ChangeFinding.CreateEvidence(at)] : [];
+            var problem = $"Requests no longer reach '{name}': {brokenService.Reason}.";
+            Evidence[] chain = brokenService.At is { } at ? [ChangeFinding.CreateEvidence(at)] : [];
             return ChangeFinding.Create(
                 ChangeRules.Outage,
                 current,
                 problem,
-                "Fix the Service.",
+                "Fix the Service or the address.",
                 [.. chain, .. current.Component.Evidence]
             );
         }
@@ -153,7 +154,7 @@ internal sealed class OutageFindings
         KnownComponent earlier,
         ComponentState? rest,
         AddressState[] addresses,
-        Unknown? emptyService
+        Unknown? brokenService
     )
     {
         if (earlier.Instances == 0 && rest is { Component.Instances.Max: 0 })
@@ -182,9 +183,9 @@ internal sealed class OutageFindings
             );
         }
 
-        if (emptyService is not null)
+        if (brokenService is not null)
         {
-            return Create($"'{earlier.Name}' was removed, but its Service remains.", emptyService.At);
+            return Create($"'{earlier.Name}' was removed, but its Service remains.", brokenService.At);
         }
 
         if (earlier.IsEntryPoint && _diff.System.Projects.FirstOrDefault(p => earlier.Projects.Contains(p.Id)) is { } project)
@@ -202,6 +203,14 @@ internal sealed class OutageFindings
                 $"'{earlier.Name}' was removed, but the route '{route.Name}' still needs a proxy.",
                 route.Evidence.FirstOrDefault()?.At
             );
+        }
+
+        if (
+            earlier is { IsEntryPoint: true, Kind: ComponentKind.Workload }
+            && !_diff.Components.Any(c => c.Facts is { IsEntryPoint: true, Kind: ComponentKind.Workload })
+        )
+        {
+            return Create($"'{earlier.Name}' was removed, and no other service is left.", null);
         }
 
         // Nothing refers to it, so this is a clean removal unless it has moved into an input that is not read.
@@ -235,13 +244,31 @@ internal sealed class OutageFindings
             : null;
     }
 
-    /// <summary>Returns an Ingress or Gateway API route if no public proxy is left that could serve it.</summary>
+    /// <summary>Returns an Ingress or Gateway API route of the baseline if no public proxy is left that could serve it.</summary>
     private EntryPoint? FindRouteWithoutProxy() =>
         _diff.Components.Any(c => c.Facts is { IsPublic: true, Kind: ComponentKind.Gateway or ComponentKind.LoadBalancer })
             ? null
             : _diff
                 .Targets.SelectMany(t => t.Target.EntryPoints)
-                .FirstOrDefault(e => e.Kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute);
+                .Where(e => e.Kind is EntryPointKind.Ingress or EntryPointKind.GatewayRoute)
+                .IntersectBy(_diff.Before.EntryPoints.Select(e => e.Id), e => e.Id)
+                .FirstOrDefault();
+
+    /// <summary>Checks the entry points that <c>spof.yml</c> still names.</summary>
+    private IEnumerable<ChangeFinding> FindLostEntryPoints()
+    {
+        var earlier = _diff.Before.EntryPoints.Select(e => e.Name).ToHashSet(StringComparer.Ordinal);
+        return from remark in _diff.System.Remarks
+            where remark.EntryPoint is not null && earlier.Contains(remark.EntryPoint)
+            select new ChangeFinding(
+                ChangeRules.Outage,
+                remark.EntryPoint!,
+                remark.EntryPoint!,
+                $"The entry point '{remark.EntryPoint}' no longer exists.",
+                "Restore its route, or update entryPoints in spof.yml.",
+                [new Evidence(EvidenceLayer.Config, remark.At, remark.Text)]
+            );
+    }
 
     private IEnumerable<ChangeFinding> FindMissingKeys(ComponentState current)
     {

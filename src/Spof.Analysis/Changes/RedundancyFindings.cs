@@ -18,7 +18,9 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
 
     public IEnumerable<ChangeFinding> FindAll() =>
         diff
-            .Components.Where(c => c.Facts is { IsRedundancyKnown: true, Usage: not ComponentUsage.Optional })
+            .Components.Where(c =>
+                c.Component.CanFail && c.Facts is { IsRedundancyKnown: true, Usage: not ComponentUsage.Optional }
+            )
             .Select(Find)
             .OfType<ChangeFinding>();
 

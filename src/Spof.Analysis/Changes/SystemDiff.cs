@@ -5,7 +5,7 @@ internal sealed class SystemDiff
 {
     private readonly HashSet<string> _sharedTargets;
     private readonly ILookup<string, ComponentState> _currentByKey;
-    private readonly ILookup<string, KnownComponent> _earlierByKey;
+    private readonly Dictionary<ComponentState, KnownComponent> _predecessors = new(ReferenceEqualityComparer.Instance);
 
     public SystemDiff(SystemModel system, Baseline before)
     {
@@ -16,9 +16,7 @@ internal sealed class SystemDiff
         _currentByKey = Components
             .SelectMany(c => GetKeys(c.Facts), (component, key) => (component, key))
             .ToLookup(p => p.key, p => p.component, StringComparer.OrdinalIgnoreCase);
-        _earlierByKey = before
-            .Components.SelectMany(GetKeys, (component, key) => (component, key))
-            .ToLookup(p => p.key, p => p.component, StringComparer.OrdinalIgnoreCase);
+        MatchComponents();
         NewAddresses =
         [
             .. Targets.SelectMany(t => t.Unresolved).ExceptBy(before.Unresolved.SelectMany(GetCovered), a => a.Facts),
@@ -55,8 +53,32 @@ internal sealed class SystemDiff
         GetKeys(earlier).SelectMany(key => _currentByKey[key]);
 
     /// <summary>Returns the component of the baseline that the given one was; null for a new component.</summary>
-    public KnownComponent? FindEarlier(ComponentState current) =>
-        GetKeys(current.Facts).SelectMany(key => _earlierByKey[key]).FirstOrDefault();
+    public KnownComponent? FindEarlier(ComponentState current) => _predecessors.GetValueOrDefault(current);
+
+    /// <summary>Gives each component at most one predecessor. A store that is the only one removed of its kind precedes the only one added.</summary>
+    private void MatchComponents()
+    {
+        var matches = Before
+            .Components.Select(earlier => (Earlier: earlier, Current: FindCurrent(earlier).FirstOrDefault()))
+            .ToArray();
+        foreach (
+            var (earlier, current) in matches
+                .Where(m => m.Current is not null)
+                .OrderByDescending(m => m.Earlier.Id == m.Current!.Facts.Id)
+        )
+        {
+            _predecessors.TryAdd(current!, earlier);
+        }
+
+        var removed = matches.Where(m => m.Current is null).ToLookup(m => (GetScope(m.Earlier), m.Earlier.Kind), m => m.Earlier);
+        var added = Components
+            .Where(c => c.Facts.Kind.IsStore() && FindEarlier(c) is null)
+            .ToLookup(c => (GetScope(c.Facts), c.Facts.Kind));
+        foreach (var same in added.Where(same => same.Count() == 1 && removed[same.Key].Count() == 1))
+        {
+            _predecessors.Add(same.First(), removed[same.Key].First());
+        }
+    }
 
     /// <summary>
     /// Returns the keys by which a component is recognized, the most specific first. Ids contain namespaces and folders, so the name

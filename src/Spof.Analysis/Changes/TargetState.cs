@@ -154,6 +154,7 @@ internal sealed class TargetState
             IsPublic = _public.Contains(component.Id),
             IsEntryPoint = _entryPoints.Contains(component.Id),
             Instances = component.Instances.Min,
+            IsPartlyStopped = component.Unknowns.Any(u => u is { What: Unknown.Running, At: not null }),
             IsRedundancyKnown = DecidingValues.Of([component], []).All(missing => missing is null),
             Survives = isRedundant
                 ? [FailureClass.Instance, .. FindDomains(component, together => together.Max < redundancy.Threshold)]

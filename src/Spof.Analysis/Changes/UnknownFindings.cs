@@ -5,15 +5,22 @@ namespace Spof.Analysis.Changes;
 /// <param name="outages">The outages that were already reported.</param>
 internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
 {
-    public IEnumerable<ChangeFinding> FindAll(IEnumerable<FindingChange> changes) =>
+    public List<ChangeFinding> FindAll(IEnumerable<FindingChange> changes, bool hasOutage)
+    {
+        List<ChangeFinding> found =
         [
             .. FindRedundancy(),
             .. diff.Components.SelectMany(FindMissingObjects),
             .. diff.Components.Select(FindUnmatchedProject).OfType<ChangeFinding>(),
             .. FindAddresses(),
             .. FindRemovalsWithUnresolvedCallers(),
+            .. FindPartlyStopped(),
             .. changes.Select(FindUncertainty).OfType<ChangeFinding>(),
         ];
+
+        // Any other finding is the likely reason why a store has lost its callers.
+        return found.Count > 0 || hasOutage ? found : [.. FindLostCallers()];
+    }
 
     /// <summary>Removes one item of <paramref name="added"/> for each removed item with the same key. Such a pair is a renaming.</summary>
     private static List<T> RemoveRenamed<T, TEarlier, TKey>(
@@ -115,7 +122,7 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
     private ChangeFinding? FindUnmatchedProject(ComponentState current)
     {
         if (
-            current.Facts is not { Projects.IsEmpty: true, Usage: not ComponentUsage.Optional }
+            current is not { Component.CanFail: true, Facts: { Projects.IsEmpty: true, Usage: not ComponentUsage.Optional } }
             || diff.FindEarlier(current) is not { IsDeployed: true, Projects: [var id, ..] }
             || diff.System.Projects.FirstOrDefault(p => p.Id == id) is not { } project
         )
@@ -177,10 +184,7 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
         ];
         var byName = addresses.ToLookup(a => a.FirstLabel, StringComparer.OrdinalIgnoreCase);
         var byKind = addresses.ToLookup(a => a.Endpoint.Kind);
-        var addedKinds = diff
-            .Components.Where(c => diff.FindEarlier(c) is null)
-            .Select(c => (diff.GetScope(c.Facts), c.Facts.Kind))
-            .ToHashSet();
+        var addedKinds = diff.Components.Where(IsAdded).Select(c => (diff.GetScope(c.Facts), c.Facts.Kind)).ToHashSet();
         foreach (var earlier in diff.Before.Components.Where(c => c is { IsDeployed: true, Usage: not ComponentUsage.Optional }))
         {
             var current = diff.FindCurrent(earlier).FirstOrDefault()?.Facts;
@@ -219,6 +223,45 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
                     .Aliases.Where(id => id.Contains("/Service/", StringComparison.Ordinal))
                     .Select(SystemDiff.GetLastSegment)
                 : [component.Name];
+    }
+
+    /// <summary>Returns true for a component that is new or that replaces a store with another name.</summary>
+    private bool IsAdded(ComponentState component) =>
+        diff.FindEarlier(component) is not { } earlier || !diff.FindCurrent(earlier).Any();
+
+    private IEnumerable<ChangeFinding> FindPartlyStopped() =>
+        from component in diff.Components
+        where
+            component.Facts is { IsPartlyStopped: true, Usage: not ComponentUsage.Optional }
+            && diff.FindEarlier(component) is { IsPartlyStopped: false }
+        let unknown = component.Component.Unknowns.First(u => u.What == Unknown.Running)
+        let problem = $"It is unknown whether '{component.Facts.Name}' runs: {unknown.Reason}."
+        select ChangeFinding.Create(
+            ChangeRules.NewUnknown,
+            component,
+            problem,
+            "Keep one definition, or exclude the others in spof.yml.",
+            [ChangeFinding.CreateEvidence(unknown.At!)]
+        );
+
+    /// <summary>A required store that is left without callers has often lost its address by mistake. A retirement or a migration explains it.</summary>
+    private IEnumerable<ChangeFinding> FindLostCallers()
+    {
+        if (diff.Before.Components.Any(c => c.Kind == ComponentKind.Workload && !diff.FindCurrent(c).Any()))
+        {
+            return [];
+        }
+
+        const string Fix = "Restore the address, or remove the store if it is no longer used.";
+        var addedKinds = diff.Components.Where(IsAdded).Select(c => c.Facts.Kind).ToHashSet();
+        return from target in diff.Targets
+            from store in target.Target.Unreached.Select(target.Find).OfType<ComponentState>()
+            where
+                store.Facts.Kind.IsStore()
+                && diff.FindEarlier(store)?.Usage == ComponentUsage.Required
+                && !addedKinds.Contains(store.Facts.Kind)
+            let problem = $"'{store.Facts.Name}' was required, and now no caller is found."
+            select ChangeFinding.Create(ChangeRules.NewUnknown, store, problem, Fix, store.Component.Evidence);
     }
 
     /// <summary>A variable with an unknown value need not be called. It counts only if it replaces a known dependency.</summary>

@@ -37,6 +37,7 @@ internal sealed class AddressLinker(
 )
 {
     private readonly NamedPods _pods = new(graph);
+    private readonly HashSet<string> _wrongPorts = new(StringComparer.Ordinal);
     private readonly ILookup<string?, RouteDeclaration> _meshRoutes = graph
         .Declaration.Routes.Where(r => r.Intercepts is not null)
         .ToLookup(r => graph.Find(r.Intercepts!)?.Id);
@@ -131,6 +132,18 @@ internal sealed class AddressLinker(
         if ((hosts.Find(endpoint.Host, caller.Scope) ?? DaprAppAt(endpoint, caller)) is { } found)
         {
             var id = graph.Find(found)!.Id;
+            if (
+                isAddress
+                && !caller.IsSoft
+                && hosts.FindServiceWithoutPort(endpoint, caller.Scope) is { } service
+                && _wrongPorts.Add(service.Id)
+            )
+            {
+                graph.AddUnknown(
+                    new Unknown(service.Id, $"the Service '{service.Name}' has no port {endpoint.Port}", evidence[^1].At)
+                );
+            }
+
             return (
                 (
                     _meshRoutes.Contains(id) && caller.From != id && graph.Find(caller.From)!.CanFail

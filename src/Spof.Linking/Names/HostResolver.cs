@@ -9,6 +9,7 @@ internal sealed class HostResolver
     private readonly Dictionary<(string Scope, string Name), string> _byName = [];
     private readonly Dictionary<string, string> _absolute = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, Access> _serves = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Scope, string Name), NameDeclaration> _withListedPorts = [];
     private readonly HashSet<string> _scopes = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Hosts of which a cloud chooses a part, with a star for that, by their first label.</summary>
@@ -27,6 +28,11 @@ internal sealed class HostResolver
         foreach (var name in graph.Declaration.Names)
         {
             _scopes.Add(name.Scope);
+            if (name.HasOnlyListedPorts)
+            {
+                _withListedPorts.TryAdd(Key(name.Scope, name.Name), name);
+            }
+
             if (name is { External: not null, WorkloadIds.IsEmpty: true })
             {
                 _aliases.TryAdd(Key(name.Scope, name.Name), name);
@@ -77,6 +83,18 @@ internal sealed class HostResolver
             3 => PodOf(parts[2], parts[1], parts[0]),
             _ => null,
         };
+    }
+
+    /// <summary>Returns the Service that the address names if it does not forward the address's port; otherwise null.</summary>
+    public NameDeclaration? FindServiceWithoutPort(EndpointAddress address, string scope)
+    {
+        var service = WithoutClusterDomain(address.Host).Split('.') switch
+        {
+            [var name] => _withListedPorts.GetValueOrDefault(Key(scope, name)),
+            [var name, var ns] => _withListedPorts.GetValueOrDefault(Key(ns, name)),
+            _ => null,
+        };
+        return address.Port is { } port && service?.Ports.All(p => p.Port != port) == true ? service : null;
     }
 
     /// <summary><c>orders.shop</c> of <c>orders.shop.svc.cluster.local</c>.</summary>

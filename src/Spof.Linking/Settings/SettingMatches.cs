@@ -55,9 +55,13 @@ internal sealed class SettingMatches
         NamedNode[] domains = [.. all.SelectMany(t => t.Domains).Select(NamedNode.FromDomain)];
         foreach (var entry in settings.EntryPoints.Where(e => !IsHit(e.At, e.Name)))
         {
-            yield return IsHit(entry.At, entry.Node)
+            var remark = IsHit(entry.At, entry.Node)
                 ? new Remark(entry.At, $"'entryPoints' {entry.Name}: '{entry.Node}' has no path '{entry.Path}'")
                 : Nothing(entry.At, $"'entryPoints' {entry.Name}: '{entry.Node}'", entry.Node);
+            yield return remark with
+            {
+                EntryPoint = entry.Name,
+            };
         }
 
         foreach (var node in settings.Nodes.Where(n => !IsHit(n.At, n.Match)))

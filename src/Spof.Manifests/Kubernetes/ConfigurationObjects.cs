@@ -40,13 +40,12 @@ internal static class ConfigurationObjects
         var volumes = (podSpec["volumes"]?.Items ?? []).Where(v => !replaced.Contains(v["name"]?.Text));
         return GetReferences(containers, volumes)
             .Where(r => r.Source["optional"]?.Boolean != true)
-            .Select(r => new RequiredObject(
-                $"{r.Kind} {r.Name}",
-                objects.Find(r.Kind, ns, r.Name) is not null,
-                FindMissingKey(r),
-                r.At
-            ))
+            .Select(r => new RequiredObject($"{r.Kind} {r.Name}", IsDeclared(r), FindMissingKey(r), r.At))
             .DistinctBy(o => (o.Name, o.MissingKey));
+
+        bool IsDeclared(Reference reference) =>
+            objects.Find(reference.Kind, ns, reference.Name) is not null
+            || (reference.Kind == Secret && objects.CreatesSecret(ns, reference.Name));
 
         // An object without any key is a placeholder that something else fills.
         string? FindMissingKey(Reference reference) =>

@@ -35,6 +35,8 @@ internal static class KindCatalog
         ["Namespace"] = [""],
         ["ConfigMap"] = [""],
         ["Secret"] = [""],
+        ["ExternalSecret"] = ["external-secrets.io"],
+        ["SealedSecret"] = ["bitnami.com"],
         ["PersistentVolumeClaim"] = [""],
         ["PersistentVolume"] = [""],
         ["StorageClass"] = ["storage.k8s.io"],

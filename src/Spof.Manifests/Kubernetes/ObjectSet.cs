@@ -7,6 +7,7 @@ internal sealed class ObjectSet
 {
     private readonly Dictionary<string, List<KubernetesObject>> _byKind = new(StringComparer.Ordinal);
     private readonly Dictionary<(string, string, string), KubernetesObject> _byName = [];
+    private readonly HashSet<(string Namespace, string Name)> _createdSecrets;
     private readonly Scanning.ManifestReading _reading;
 
     public ObjectSet(IReadOnlyList<KubernetesObject> objects, Scanning.ManifestReading reading)
@@ -18,6 +19,12 @@ internal sealed class ObjectSet
             _byName.TryAdd((item.Kind, item.Namespace, item.Name), item);
             _byKind.GetOrNew(item.Kind).Add(item);
         }
+
+        _createdSecrets =
+        [
+            .. OfKind("ExternalSecret").Select(o => (o.Namespace, o.Spec?.Find("target", "name")?.Text ?? o.Name)),
+            .. OfKind("SealedSecret").Select(o => (o.Namespace, o.Name)),
+        ];
     }
 
     /// <summary>In the order of paths and positions.</summary>
@@ -33,6 +40,9 @@ internal sealed class ObjectSet
             _reading.Isolate(item.At, "reading a Kubernetes object", () => read(item));
         }
     }
+
+    /// <summary>Returns true if an operator creates the Secret from one of the objects. Its values are unknown.</summary>
+    public bool CreatesSecret(string ns, string name) => _createdSecrets.Contains((ns, name));
 
     public KubernetesObject? Find(string kind, string ns, string name) => _byName.GetValueOrDefault((kind, ns, name));
 }

@@ -18,8 +18,8 @@ internal sealed record OperatorResource
     /// <summary>Where the resource states anti-affinity; null when the operator has none of its own.</summary>
     public AntiAffinityStyle AntiAffinity { get; init; }
 
-    /// <summary>The setting that makes the operator stop all instances, and its value; null if there is none.</summary>
-    public (string[] Path, string Value)? StopSetting { get; init; }
+    /// <summary>The annotations that make the operator stop all instances, each with a text that its value contains.</summary>
+    public ImmutableArray<(string Name, string Value)> StopAnnotations { get; init; } = [];
 
     /// <summary>For a connection pooler, returns the host that the resource forwards to; null for a store.</summary>
     public Func<YamlNode, string?>? GetBackend { get; init; }
@@ -96,7 +96,7 @@ internal static class OperatorCatalog
             Group = "postgresql.cnpg.io",
             Kind = "Cluster",
             AntiAffinity = AntiAffinityStyle.CloudNativePg,
-            StopSetting = (["metadata", "annotations", "cnpg.io/hibernation"], "on"),
+            StopAnnotations = [("cnpg.io/hibernation", "on"), ("cnpg.io/fencedInstances", "\"*\"")],
             NameLabel = "cnpg.io/cluster",
             RoleLabel = "role",
             Parts =

@@ -45,10 +45,21 @@ internal sealed class OperatorReader(ObjectSet objects)
         return found;
     }
 
-    private static (string State, SourcePosition At)? FindStop(KubernetesObject resource, OperatorResource known) =>
-        known.StopSetting is var (path, value) && resource.Node.Find(path) is { } setting && setting.Text == value
-            ? ($"is stopped by '{path[^1]}'", setting.At)
-            : null;
+    private static (string State, SourcePosition At)? FindStop(KubernetesObject resource, OperatorResource known)
+    {
+        foreach (var (name, value) in known.StopAnnotations)
+        {
+            if (
+                resource.Node.Find("metadata", "annotations", name) is { Text: { } text } annotation
+                && text.Contains(value, StringComparison.Ordinal)
+            )
+            {
+                return ($"is stopped by '{name}'", annotation.At);
+            }
+        }
+
+        return null;
+    }
 
     private static RouteDeclaration CreateRoute(KubernetesObject pooler, string backend, int? port) =>
         new()

@@ -5,6 +5,8 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>The number of instances that a workload runs: its replicas, over all its definitions, or what an autoscaler allows.</summary>
 internal sealed class ScalingReader
 {
+    private const string PausedReplicas = "autoscaling.keda.sh/paused-replicas";
+
     private readonly Dictionary<(string Kind, string Namespace, string Name), KubernetesObject> _scalers = [];
 
     public ScalingReader(ObjectSet objects)
@@ -67,6 +69,10 @@ internal sealed class ScalingReader
             : target;
     }
 
+    /// <summary>Returns the location of a definition of the workload that has 0 replicas; null if there is none.</summary>
+    public static SourcePosition? FindStoppedDefinition(KubernetesObject workload) =>
+        workload.Variants.Prepend(workload).Select(ReplicasOf).Where(r => r.Count.Max == 0).Select(r => r.At.At).FirstOrDefault();
+
     private static (Count Instances, Evidence At) Declared(KubernetesObject workload)
     {
         var first = ReplicasOf(workload);
@@ -123,6 +129,17 @@ internal sealed class ScalingReader
         var isKeda = scaler.Kind == "ScaledObject";
         var minNode = scaler.Spec?[isKeda ? "minReplicaCount" : "minReplicas"];
         var maxNode = scaler.Spec?[isKeda ? "maxReplicaCount" : "maxReplicas"];
+
+        // KEDA holds a paused workload at the count in this annotation.
+        if (
+            isKeda
+            && scaler.Node.Find("metadata", "annotations", PausedReplicas) is { } paused
+            && int.TryParse(paused.Text, out var held)
+            && held >= 0
+        )
+        {
+            return (Count.Exactly(held), new Evidence(EvidenceLayer.Manifest, paused.At, $"{PausedReplicas}: {held}"));
+        }
 
         if (EvaluatedScalar.OpenCount(minNode) is { } open)
         {

@@ -65,6 +65,12 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
             );
         }
 
+        var ports = Ports(service, behind);
+        if (FindMissingTargetPort(service, behind) is { } missing)
+        {
+            Unknowns.Add(new Unknown(service.Id, $"its pods have no port named '{missing.Text}'", missing.At));
+        }
+
         Names.Add(
             new NameDeclaration
             {
@@ -76,7 +82,13 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
                 Pod = pod,
                 External = external,
                 Serves = serves,
-                Ports = Ports(service, behind),
+                Ports = ports,
+                HasOnlyListedPorts =
+                    !isExternal
+                    && service.Variants.Count == 0
+                    && service.Spec?["clusterIP"]?.Text != "None"
+                    && !ports.IsEmpty
+                    && ports.Length == service.Spec?["ports"]?.Items.Count,
                 At = service.ToEvidence(),
             }
         );
@@ -101,6 +113,17 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
             .Where(w => asked.Exists(p => w.Containers.Any(c => c.NamedPorts.ContainsKey(p!.Text!))))
             .ToImmutableArray();
         return answering.IsEmpty ? selected : answering;
+    }
+
+    /// <summary>Returns a named target port if the selected pods have none of the Service's ports.</summary>
+    private static YamlNode? FindMissingTargetPort(KubernetesObject service, ImmutableArray<WorkloadReading> behind)
+    {
+        YamlNode?[] targets = [.. (service.Spec?["ports"]?.Items ?? []).Select(p => p["targetPort"])];
+        return !behind.IsEmpty && Array.TrueForAll(targets, IsMissing) ? targets.FirstOrDefault() : null;
+
+        bool IsMissing(YamlNode? target) =>
+            target is { Integer: null, Text: [>= 'a' and <= 'z', ..] name }
+            && !behind.SelectMany(w => w.Containers).Any(c => c.NamedPorts.ContainsKey(name));
     }
 
     private static bool IsOpen(KubernetesObject service) => service.Spec?["type"]?.Text is "LoadBalancer" or "NodePort";

@@ -116,6 +116,17 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         }
 
         var unknowns = containers.SelectMany(c => c.Unknowns).Concat(placementUnknowns).ToList();
+        if (ScalingReader.FindStoppedDefinition(source) is { } stopped)
+        {
+            unknowns.Add(
+                new Unknown(
+                    Unknown.Running,
+                    $"it has {source.Variants.Count + 1} definitions, and the one in {stopped.Path} has 0 replicas",
+                    stopped
+                )
+            );
+        }
+
         if (source.Spec?["paused"]?.Boolean == true)
         {
             unknowns.Add(

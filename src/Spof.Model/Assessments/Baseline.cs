@@ -83,6 +83,9 @@ public sealed record KnownComponent
     /// <summary>The number of instances that always run; null if it is unknown.</summary>
     public int? Instances { get; init; }
 
+    /// <summary>True if it has several definitions, and one of them has 0 replicas.</summary>
+    public bool IsPartlyStopped { get; init; }
+
     /// <summary>True if its replica count and its failover are known.</summary>
     public required bool IsRedundancyKnown { get; init; }
 

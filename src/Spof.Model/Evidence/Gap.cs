@@ -112,6 +112,9 @@ public sealed record Unknown(string What, string Reason, SourcePosition? At = nu
     /// <summary>The variables that a container takes from a list.</summary>
     public const string Environment = "environment";
 
+    /// <summary>Whether a workload runs at all.</summary>
+    public const string Running = "running";
+
     /// <summary>How much work arrives at peak.</summary>
     public const string Load = "load";
 

@@ -11,4 +11,8 @@ public sealed record Remark(SourcePosition At, string Text, bool IsError = true)
     /// <summary>True for an acceptance of a finding that there is not.</summary>
     [JsonIgnore]
     public bool IsStale { get; init; }
+
+    /// <summary>The name of the entry point, if the setting declares one and matches nothing; otherwise null.</summary>
+    [JsonIgnore]
+    public string? EntryPoint { get; init; }
 }

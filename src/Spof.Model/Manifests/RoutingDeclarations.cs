@@ -27,6 +27,9 @@ public sealed record NameDeclaration
 
     public ImmutableArray<PortMapping> Ports { get; init; } = [];
 
+    /// <summary>True if it forwards only its <see cref="Ports"/>, as a Service with a cluster IP does.</summary>
+    public bool HasOnlyListedPorts { get; init; }
+
     public required Evidence At { get; init; }
 }
 

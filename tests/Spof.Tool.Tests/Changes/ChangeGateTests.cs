@@ -68,7 +68,20 @@ public sealed class ChangeGateTests : IDisposable
         "'orders-db' is stopped by"
     )]
     [InlineData("database.yaml", Database, "", "'orders-db' was removed, but 'web' still depends on it")]
-    [InlineData("web-service.yaml", "app: web", "app: wbe", "'web' no longer receives requests")]
+    [InlineData("web-service.yaml", "app: web", "app: wbe", "Requests no longer reach 'web': no workload")]
+    [InlineData("web-service.yaml", "port: 80", "port: 81", "Requests no longer reach 'web': the Service 'web' has no port 80")]
+    [InlineData(
+        "web-service.yaml",
+        "port: 80",
+        "port: 80, targetPort: http",
+        "Requests no longer reach 'web': its pods have no port named 'http'"
+    )]
+    [InlineData(
+        "database.yaml",
+        "orders-db }",
+        "orders-db, annotations: { cnpg.io/fencedInstances: '[\"*\"]' } }",
+        "'orders-db' is stopped by"
+    )]
     [InlineData("web.yaml", "orders-db-rw", "order-db-rw", "'web' calls 'order-db-rw', which does not exist")]
     [InlineData("ingress.yaml", BlogRoute, "", "'blog' was public, and no route leads to it now")]
     [InlineData("secrets.yaml", "signing:", "token:", "'web' cannot start: Secret keys has no key 'signing'")]
@@ -84,6 +97,7 @@ public sealed class ChangeGateTests : IDisposable
     [InlineData("web.yaml", "orders-db-rw", "10.1.2.3", "The replica count of '10.1.2.3' is unknown")]
     [InlineData("web.yaml", "orders-db-rw", "elsewhere", "'web' may require 'elsewhere'")]
     [InlineData("secrets.yaml", Secrets, "", "'web' cannot start without Secret keys")]
+    [InlineData("web.yaml", "postgres://orders-db-rw/orders", "", "'orders-db' was required, and now no caller is found")]
     [InlineData("database.yaml", "postgresql.cnpg.io/v1", "databases.example.com/v1", "The state of 'orders-db' is now unknown")]
     public async Task A_fact_that_becomes_unknown_is_inconclusive(string file, string before, string after, string message)
     {
@@ -108,6 +122,8 @@ public sealed class ChangeGateTests : IDisposable
     [Theory]
     [InlineData("database.yaml", "instances: 3", "instances: 2")]
     [InlineData("web.yaml", "replicas: 2", "replicas: 4")]
+    [InlineData("secrets.yaml", "v1\nkind: Secret", "external-secrets.io/v1\nkind: ExternalSecret")]
+    [InlineData("database.yaml", "orders-db }", "orders-db, annotations: { cnpg.io/fencedInstances: '[\"orders-db-2\"]' } }")]
     [InlineData("web.yaml", "Deployment\nmetadata: { name: web }", "StatefulSet\nmetadata: { name: storefront }")]
     [InlineData("blog.yaml", "env: []", "env: [{ name: FEED_URL, valueFrom: { secretKeyRef: { name: from-vault, key: url } } }]")]
     [InlineData(
@@ -172,6 +188,87 @@ public sealed class ChangeGateTests : IDisposable
         Replace("blog.yaml", "env: []", $"env: [{variable}]");
 
         await ChangeAsync(exitCode, () => Delete("archive.yaml"));
+    }
+
+    [Fact]
+    public async Task A_second_definition_does_not_hide_zero_replicas()
+    {
+        var findings = await ChangeAsync(4, () =>
+        {
+            _shop.Write("deploy/blog-copy.yaml", CreateDeployment("blog"));
+            Replace("blog.yaml", "replicas: 2", "replicas: 0");
+        });
+
+        Assert.StartsWith(
+            "new warning SPOF7071 It is unknown whether 'blog' runs",
+            Assert.Single(findings),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(2, 0)]
+    public async Task A_paused_autoscaler_holds_its_count(int replicas, int exitCode)
+    {
+        var scaler = $$"""
+            apiVersion: keda.sh/v1alpha1
+            kind: ScaledObject
+            metadata: { name: blog, annotations: { autoscaling.keda.sh/paused-replicas: '{{replicas}}' } }
+            spec: { scaleTargetRef: { name: blog }, minReplicaCount: 2 }
+            """;
+
+        await ChangeAsync(exitCode, () => _shop.Write("deploy/scaler.yaml", scaler));
+    }
+
+    [Theory]
+    [InlineData(3, 0)]
+    [InlineData(1, 1)]
+    public async Task A_renamed_store_is_compared_with_its_predecessor(int instances, int exitCode) =>
+        await ChangeAsync(exitCode, () =>
+        {
+            Replace("web.yaml", "orders-db", "main");
+            Replace("database.yaml", "orders-db", "main");
+            Replace("database.yaml", "instances: 3", $"instances: {instances}");
+        });
+
+    [Fact]
+    public async Task A_canary_behind_the_same_service_passes()
+    {
+        var canary = CreateDeployment("blog")
+            .Replace("metadata: { name: blog }", "metadata: { name: canary }", StringComparison.Ordinal);
+
+        Assert.Empty(
+            await ChangeAsync(0, () =>
+                _shop.Write("deploy/canary.yaml", canary.Replace("replicas: 2", "replicas: 1", StringComparison.Ordinal))
+            )
+        );
+    }
+
+    [Fact]
+    public async Task Removing_the_route_of_a_named_entry_point_is_an_outage()
+    {
+        _shop.Write("spof.yml", "entryPoints: [{ name: news, match: { node: 'k8s:default/Ingress/shop', path: /news } }]");
+        var route = BlogRoute.Replace("/blog", "/news", StringComparison.Ordinal);
+        Replace("ingress.yaml", BlogRoute, $"{BlogRoute}\n          {route}");
+
+        var findings = await ChangeAsync(1, () => Replace("ingress.yaml", route, ""));
+
+        Assert.StartsWith(
+            "new error SPOF7070 The entry point 'news' no longer exists",
+            Assert.Single(findings),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task Removing_the_last_service_is_an_outage()
+    {
+        var findings = await ChangeAsync(1, () =>
+            Delete("web.yaml", "web-service.yaml", "blog.yaml", "blog-service.yaml", "ingress.yaml")
+        );
+
+        Assert.Contains(findings, f => f.Contains("'web' was removed, and no other service is left", StringComparison.Ordinal));
     }
 
     [Fact]
