@@ -115,7 +115,7 @@ public sealed class ComponentTests
     [Fact]
     public void Several_instances_of_a_store_are_redundancy_only_with_evidence()
     {
-        var component = Create(Given.Workload("db", 3, containers: Given.Container("db", "postgres:17")));
+        var component = Create(Given.Workload("db", 3, containers: Given.Container("db", "acme/postgres:17")));
         Assert.Equal(ReplicationStyle.Unknown, component.Replication);
         Assert.Equal(FailoverKind.Unknown, component.Failover.Kind);
         Assert.Contains(component.Unknowns, u => u.What == "replication");

@@ -23,7 +23,7 @@ internal static class RiskAcceptance
             {
                 if (
                     Note(entry, Accept(assessment, findings, taken, nodes, entry, today)) is { } note
-                    && !(note.IsStale && risks.IsAskedInPart)
+                    && !(note.IsStale && (risks.IsAskedInPart || IsAboutChange(entry)))
                 )
                 {
                     remarks.Add(note);
@@ -149,6 +149,9 @@ internal static class RiskAcceptance
                 IsError: false
             )
         : null;
+
+    /// <summary>Only a comparison has such findings, so a plain scan cannot tell that the entry is stale.</summary>
+    private static bool IsAboutChange(RiskEntry entry) => entry.Rule is { } rule && ChangeRules.Contains(rule.ToUpperInvariant());
 
     private static bool IsAbout(Finding finding, RiskEntry entry) =>
         (entry.Finding is null || finding.Fingerprint.StartsWith(entry.Finding, StringComparison.OrdinalIgnoreCase))

@@ -129,11 +129,9 @@ public sealed class Comparison
             changes.RemoveAll(c => c.Kind is ChangeKind.Uncertain or ChangeKind.Better or ChangeKind.Gone);
         }
 
-        var acceptances = ofChange.Findings.Select(f => f.Acceptance?.At).ToHashSet();
         var source = _before.Source;
         return _now with
         {
-            System = _now.System with { Remarks = _now.System.Remarks.RemoveAll(r => r.IsStale && acceptances.Contains(r.At)) },
             Findings =
             [
                 .. ofChange.Findings,

@@ -4,8 +4,7 @@ namespace Spof.Analysis.Changes;
 internal sealed class OutageFindings
 {
     private const string RestoreOrDisconnect =
-        "Restore it, or remove what refers to it. If it now runs outside the scanned files, add a link from its callers to "
-        + "'host:NAME' in spof.yml.";
+        "Restore it, or remove what refers to it. If it now runs elsewhere, accept this finding.";
 
     private readonly SystemDiff _diff;
     private readonly ILookup<string, AddressState> _addressesByName;
@@ -225,7 +224,7 @@ internal sealed class OutageFindings
                 earlier.Name,
                 problem,
                 RestoreOrDisconnect,
-                place is null ? [] : [ChangeFinding.CreateEvidence(place)]
+                place is null ? [] : [ChangeFinding.CreateEvidence(place, earlier.Name)]
             )
             {
                 TargetId = _diff.Targets.FirstOrDefault(t => t.Target.Id == earlier.TargetId)?.Target.Id,

@@ -28,7 +28,8 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
     private static (string Text, bool IsPlacement)? DescribeLoss(
         KnownComponent earlier,
         KnownComponent current,
-        FindingChange[] warnings
+        FindingChange[] warnings,
+        bool isPlacementKnown
     )
     {
         // If a standby that was a separate workload is deleted, only the new finding about the primary shows it.
@@ -49,7 +50,7 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
             return ($"now depends on a single {confined.ToString().ToLowerInvariant()}", true);
         }
 
-        if (lost is [var domain, ..])
+        if (lost is [var domain, ..] && isPlacementKnown)
         {
             return ($"is no longer guaranteed to survive the failure of a {domain.ToString().ToLowerInvariant()}", true);
         }
@@ -72,8 +73,10 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
             return null;
         }
 
+        // A replica count that only spof.yml declares has no placement.
+        FindingChange[] warnings = [.. failures.Where(c => c.Now!.Level == FindingLevel.Warning)];
         if (
-            DescribeLoss(earlier, current.Facts, [.. failures.Where(c => c.Now!.Level == FindingLevel.Warning)])
+            DescribeLoss(earlier, current.Facts, warnings, isPlacementKnown: !current.Component.Placements.IsEmpty)
             is not var (loss, isPlacement)
         )
         {

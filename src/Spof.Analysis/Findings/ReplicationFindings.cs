@@ -7,16 +7,8 @@ internal sealed class ReplicationFindings(TargetAnalysis analysis)
 {
     public IEnumerable<Finding> FindAll() =>
         from component in analysis.Index.Components
-        where component is { Replication: ReplicationStyle.Independent, Instances.Min: > 1 } && !IsAddressedByInstance(component)
+        where component is { Replication: ReplicationStyle.Independent, Instances.Min: > 1 }
         select CreateFinding(component);
-
-    /// <summary>Callers that name the single pods partition the data themselves.</summary>
-    private bool IsAddressedByInstance(Component store)
-    {
-        var pods = analysis.Index.Components.Where(c => c.LivesOn == store.Id).Select(c => c.Id).ToHashSet();
-        return pods.Count > 0
-            && !analysis.Index.Target.Dependencies.Any(d => d.Targets.Contains(store.Id) && !pods.Contains(d.From));
-    }
 
     private Finding CreateFinding(Component store) =>
         new FindingDraft

@@ -141,7 +141,10 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         var covered = libraries.Where(l => l.Version is not null).Select(l => l.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var stoodIn = missing.Select(r => r.Id).ToLookup(covered.Contains);
         var privateOnly = project.Packages.Where(p => p.IsPrivate).Select(p => p.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var unknown = stoodIn[false].Where(id => !privateOnly.Contains(id)).ToImmutableArray();
+
+        // A missing dependency of a local package is not listed. Otherwise, having that package would lower the coverage.
+        var requested = direct.Select(r => r.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var unknown = stoodIn[false].Where(id => requested.Contains(id) && !privateOnly.Contains(id)).ToImmutableArray();
         if (!unknown.IsEmpty)
         {
             gaps.Add(

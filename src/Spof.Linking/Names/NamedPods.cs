@@ -29,6 +29,19 @@ internal sealed class NamedPods(TargetGraph graph)
         var id = $"{workload}#{name.ToLowerInvariant()}";
         if (_workloads.TryAdd(id, workload))
         {
+            if (component.Replication == ReplicationStyle.Independent)
+            {
+                // Callers that name single pods may partition or copy the data themselves.
+                graph.Replace(
+                    component with
+                    {
+                        Replication = ReplicationStyle.Unknown,
+                        Failover = Failover.Unknown,
+                        Required = Count.Exactly(1),
+                    }
+                );
+            }
+
             graph.AddComponent(ComponentFactory.PodOf(component, id, name));
             graph.AddDependency(
                 new Dependency

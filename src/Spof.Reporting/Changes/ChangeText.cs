@@ -116,6 +116,14 @@ internal static class ChangeText
             yield return $"Accepted risks that expire soon: {Phrases.List(ending)}.";
         }
 
+        if (
+            assessment.OpenFindings.FirstOrDefault(f => ChangeRules.Contains(f.RuleId) && f.Level >= FindingLevel.Warning) is
+            { } first
+        )
+        {
+            yield return $"If the change to '{first.NodeName}' is intended, repeat this scan with '-o spof.json', and run: {Words.HowToAccept(first, assessment.System)}";
+        }
+
         if (assessment.Changes?.Findings.Count(c => c is { Kind: ChangeKind.New, Level: FindingLevel.Note }) is > 0 and var notes)
         {
             yield return $"{Phrases.Count(notes, "note is", "notes are")} new.";

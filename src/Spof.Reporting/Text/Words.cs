@@ -96,7 +96,8 @@ internal static class Words
     /// <summary>Returns the command that accepts a finding. A plain scan has no findings of a merge or of a change, so these need the result file.</summary>
     public static string HowToAccept(Finding finding, SystemModel system)
     {
-        var source = system.Repositories.IsEmpty && !ChangeRules.Contains(finding.RuleId) ? "" : " --from RESULT";
+        var source = system.Repositories.IsEmpty ? "" : " --from RESULT";
+        source = ChangeRules.Contains(finding.RuleId) ? " --from spof.json" : source;
         return $"spof risk accept {finding.Fingerprint[..8]}{source} --owner WHO --reason WHY --until DATE";
     }
 

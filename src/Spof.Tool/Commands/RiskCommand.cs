@@ -92,6 +92,11 @@ internal static class RiskCommand
             {
                 Ticket = parsed.GetValue(ticket),
             };
+            if (isInline && ChangeRules.Contains(finding.RuleId))
+            {
+                throw new UserError("A finding about a change is accepted in .spof/risks.yml. Omit --where.");
+            }
+
             var added =
                 !isInline ? RiskEdits.Entry(finding, taken, scope)
                 : scope.Length == 0 ? RiskEdits.Comment(finding, taken)

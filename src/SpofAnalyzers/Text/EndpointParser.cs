@@ -9,7 +9,9 @@ internal static class EndpointParser
     /// <param name="provider">Who receives it, when known: a comma means "port" for SQL Server and "next host" for most others.</param>
     public static ParsedAddress Parse(string value, ConnectionProvider provider = ConnectionProvider.Unknown)
     {
-        var text = value.Trim().Trim('"').Trim();
+        // A quote at the end alone closes a quoted value, such as a password.
+        var text = value.Trim();
+        text = text.StartsWith("\"", StringComparison.Ordinal) ? text.Trim('"').Trim() : text;
         if (text.Length is 0 or > MaxLength)
         {
             return ParsedAddress.Nothing;

@@ -190,7 +190,10 @@ internal sealed class DownByDefinition
             n = c.Instances.Min ?? Math.Max(k, 1);
         }
 
-        if (c.Replication == ReplicationStyle.Sharded || (c.Replication == ReplicationStyle.Unknown && !favourable))
+        if (
+            c.Replication is ReplicationStyle.Sharded or ReplicationStyle.Independent
+            || (c.Replication == ReplicationStyle.Unknown && !favourable)
+        )
         {
             k = n;
         }

@@ -233,6 +233,16 @@ public sealed class ChangeGateTests : IDisposable
         });
 
     [Fact]
+    public async Task Declaring_a_replica_count_that_became_unknown_passes()
+    {
+        await Programs.CommitAsync(_shop.Folder);
+        Replace("web.yaml", "replicas: 2", "replicas: ${COUNT}");
+        _shop.Write("spof.yml", "nodes: [{ match: web, replicas: 2 }]");
+
+        Assert.Equal(0, (await _shop.ScanAsync("--since", "HEAD")).Code);
+    }
+
+    [Fact]
     public async Task A_canary_behind_the_same_service_passes()
     {
         var canary = CreateDeployment("blog")
@@ -393,6 +403,7 @@ public sealed class ChangeGateTests : IDisposable
             "--until",
             "30d"
         );
+        await _shop.AskAsync("risk", "prune");
         var (code, comment, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "comment");
 
         Assert.True(accepted.Code == 0, accepted.Error);

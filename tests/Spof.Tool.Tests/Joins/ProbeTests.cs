@@ -33,6 +33,14 @@ public sealed class ProbeTests
                 """,
                 """
                 class Covers(HttpClient http) { public Task<string> GetAsync() => http.GetStringAsync("one"); }
+                class PaymentCheck : IHealthCheck
+                {
+                    public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken stop)
+                    {
+                        await new HttpClient().GetStringAsync("https://api.stripe.com/v1");
+                        return HealthCheckResult.Healthy();
+                    }
+                }
                 class CoverCheck(Covers covers) : IHealthCheck
                 {
                     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken stop)
@@ -47,7 +55,7 @@ public sealed class ProbeTests
     [Fact]
     public async Task A_probe_that_checks_one_more_dependency_is_worse()
     {
-        const string Second = """.AddUrlGroup(new Uri("https://api.stripe.com/health"))""";
+        const string Second = """.AddCheck<PaymentCheck>("payments")""";
         var before = await Desk(Live, Tagged, "", Needed).ScanAsync(SpofSettings.Default);
         var after = await Desk(Live, Tagged + Second, "", Needed).ScanAsync(SpofSettings.Default);
 

@@ -105,6 +105,10 @@ public sealed class EndpointParserTests
     }
 
     [Fact]
+    public void A_quoted_password_at_the_end_is_not_split() =>
+        Assert.Null(Assert.Single(EndpointParser.Parse("Host=a;Password=\"x;Database=part\"").Endpoints).Database);
+
+    [Fact]
     public void A_comma_is_a_port_for_Sql_Server_and_the_next_host_for_PostgreSql()
     {
         Assert.Equal("a:5432", Show(EndpointParser.Parse("Server=a,5432", ConnectionProvider.SqlServer)));
