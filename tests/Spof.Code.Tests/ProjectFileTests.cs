@@ -381,6 +381,7 @@ public sealed class ProjectFileTests
     [Theory]
     [InlineData("net99.0", true)]
     [InlineData("net100.0", false)]
+    [InlineData(",", false)]
     public void A_target_framework_with_an_absurd_version_is_not_recognized(string moniker, bool isRecognized) =>
         Assert.Equal(isRecognized, Projects.TargetFrameworks.Parse(moniker) is not null);
 }

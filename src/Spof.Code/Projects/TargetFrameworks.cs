@@ -26,13 +26,24 @@ internal static class TargetFrameworks
     };
 
     /// <summary>Null for anything but .NET, .NET Standard and .NET Framework.</summary>
-    public static NuGetFramework? Parse(string? moniker) =>
-        !string.IsNullOrWhiteSpace(moniker)
-        && NuGetFramework.Parse(moniker.Trim()) is var framework
-        && Symbols.ContainsKey(framework.Framework)
-        && framework.Version.Major <= HighestMajorVersion
-            ? framework
-            : null;
+    public static NuGetFramework? Parse(string? moniker)
+    {
+        if (string.IsNullOrWhiteSpace(moniker))
+        {
+            return null;
+        }
+
+        try
+        {
+            var framework = NuGetFramework.Parse(moniker.Trim());
+            return Symbols.ContainsKey(framework.Framework) && framework.Version.Major <= HighestMajorVersion ? framework : null;
+        }
+        catch (Exception problem) when (problem is ArgumentException or IndexOutOfRangeException or FrameworkException)
+        {
+            // For some malformed names, NuGet throws instead of returning the unsupported framework.
+            return null;
+        }
+    }
 
     public static bool CanUse(this NuGetFramework framework, NuGetFramework other) =>
         DefaultCompatibilityProvider.Instance.IsCompatible(framework, other);
