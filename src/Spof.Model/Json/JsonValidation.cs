@@ -51,6 +51,12 @@ internal static class JsonValidation
             Count count => !(count.Min < 0 || count.Max < 0 || count.Min > count.Max),
             Capacity capacity => capacity is { Load: >= 0, Assured: > 0, MaxUtilisation: > 0 and <= 1 },
             Overload overload => overload.Capacity > 0,
+            // A finding about a probe or a proxy is located at the evidence of its dependency.
+            Dependency
+            {
+                Evidence.IsDefaultOrEmpty: true,
+                Weakness.Kind: not (WeaknessKind.NoFailover or WeaknessKind.TooFewCopies)
+            } => false,
             Dependency dependency => dependency.Needed >= 0,
             DomainShare share => share.Instances >= 0,
             Gap gap => IsCounter(gap.Files),

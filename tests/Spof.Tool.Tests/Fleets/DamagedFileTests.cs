@@ -53,6 +53,21 @@ public sealed class DamagedFileTests : IDisposable
     }
 
     [Fact]
+    public async Task A_result_with_a_probe_dependency_that_has_no_evidence_is_rejected()
+    {
+        const string Probe =
+            """{ "kind": "liveness", "reason": "A probe checks it.", "fix": { "change": "Remove the check." } }""";
+        var (_, result, _) = await Shop.RunAsync("scan", _folder["shop"], "-o", "json=-");
+        var document = JsonNode.Parse(result)!;
+        document["targets"]![0]!["dependencies"]![0]!["weakness"] = JsonNode.Parse(Probe);
+        var withProbe = document.ToJsonString();
+        _folder.With("whole.json", withProbe).With("damaged.json", Change(withProbe, "targets/0/dependencies/0/evidence", "[]"));
+
+        Assert.NotEqual(2, (await Shop.RunAsync("report", _folder["whole.json"])).Code);
+        Assert.Equal(2, (await Shop.RunAsync("report", _folder["damaged.json"])).Code);
+    }
+
+    [Fact]
     public async Task A_fragment_without_an_optional_member_is_read()
     {
         var (code, text, _) = await MergeAsync("system/targets/0/components/0/evidence/0/at/column", null);
