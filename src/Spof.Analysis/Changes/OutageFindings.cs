@@ -35,7 +35,10 @@ internal sealed class OutageFindings
             yield break;
         }
 
-        foreach (var id in _diff.Before.Targets.Where(t => t.IsAnalyzed).Select(t => t.Id).Except(analyzed))
+        var joined = _diff
+            .Before.Components.Where(c => SystemDiff.IsCloudResource(c) && _diff.FindCurrent(c).Any())
+            .Select(c => c.TargetId);
+        foreach (var id in _diff.Before.Targets.Where(t => t.IsAnalyzed).Select(t => t.Id).Except(analyzed).Except(joined))
         {
             if (_diff.System.Targets.Any(t => t.Id == id) || _diff.System.Variants.Any(v => v.Id == id))
             {

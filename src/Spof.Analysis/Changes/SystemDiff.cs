@@ -4,6 +4,7 @@ namespace Spof.Analysis.Changes;
 internal sealed class SystemDiff
 {
     private readonly HashSet<string> _sharedTargets;
+    private readonly HashSet<(string TargetId, string Id)> _earlierIds;
     private readonly ILookup<string, ComponentState> _currentByKey;
     private readonly Dictionary<ComponentState, KnownComponent> _predecessors = new(ReferenceEqualityComparer.Instance);
 
@@ -11,6 +12,7 @@ internal sealed class SystemDiff
     {
         System = system;
         Before = before;
+        _earlierIds = [.. before.Components.Select(c => (c.TargetId, c.Id))];
         Targets = [.. system.JudgedTargets.Select(t => new TargetState(t))];
         _sharedTargets = [.. before.Components.Select(c => c.TargetId).Intersect(system.JudgedTargets.Select(t => t.Id))];
         _currentByKey = Components
@@ -45,12 +47,17 @@ internal sealed class SystemDiff
     /// <summary>Returns the name at the end of an id, such as "orders" of <c>k8s:shop/Service/orders</c>.</summary>
     public static string GetLastSegment(string id) => id[(id.LastIndexOf('/') + 1)..];
 
+    /// <summary>Returns true for a resource of Terraform, ARM or CloudFormation.</summary>
+    public static bool IsCloudResource(KnownComponent component) => component.Id.Split(':')[0] is "tf" or "arm" or "cfn";
+
     /// <summary>Returns the id of the component's target if both sides have that target; otherwise an empty text.</summary>
     public string GetScope(KnownComponent component) => _sharedTargets.Contains(component.TargetId) ? component.TargetId : "";
 
     /// <summary>Returns the components of the result that may be the given one of the baseline, the best match first.</summary>
     public IEnumerable<ComponentState> FindCurrent(KnownComponent earlier) =>
-        GetKeys(earlier).SelectMany(key => _currentByKey[key]);
+        GetKeys(earlier)
+            .SelectMany(key => _currentByKey[key])
+            .Where(c => c.Facts.TargetId == earlier.TargetId || !_earlierIds.Contains((c.Facts.TargetId, c.Facts.Id)));
 
     /// <summary>Returns the component of the baseline that the given one was; null for a new component.</summary>
     public KnownComponent? FindEarlier(ComponentState current) => _predecessors.GetValueOrDefault(current);
@@ -88,6 +95,9 @@ internal sealed class SystemDiff
     {
         var scope = GetScope(component);
         string[] keys = [.. component.GetIds(), $"{component.Kind} {component.Name}", .. component.Projects];
-        return keys.Select(key => $"{scope} {key}");
+        var scoped = keys.Select(key => $"{scope} {key}");
+
+        // Cloud resources without an entry point join the targets that use them, and keep their ids.
+        return IsCloudResource(component) ? scoped.Append(component.Id) : scoped;
     }
 }
