@@ -51,7 +51,8 @@ internal sealed class ScanRoot
         // Without a link, such a folder itself may be named, for example to test whether it exists.
         var resolved = Rebase(real, _realPath, Path);
         var isLinked = !PathComparer.Equals(resolved, System.IO.Path.TrimEndingDirectorySeparator(fullPath));
-        return ListNames(real).SkipLast(isLinked ? 0 : 1).Any(ToolFolders.IsOne) ? null : resolved;
+        var checkedNames = ListNames(real).SkipLast(isLinked ? 0 : 1);
+        return checkedNames.Any(ToolFolders.IsOne) ? null : resolved;
     }
 
     /// <summary>True if the path is written below the root, but a link leads it to a place that the root does not contain.</summary>
