@@ -11,6 +11,7 @@ public sealed partial class LayerTests
         "Text",
         "Code",
         "Libraries",
+        "Flow",
         "State",
         "Resilience",
         "Connections",

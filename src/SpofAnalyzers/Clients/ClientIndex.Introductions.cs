@@ -110,7 +110,7 @@ internal sealed partial class ClientIndex
                 );
                 if (channel.Arguments.Argument("address") is { } address)
                 {
-                    draft.Addresses.Add(AddressResolver.Resolve(address, _context, _cancellationToken));
+                    draft.Addresses.Add(ValueFlow.ResolveAddress(address, _context, _cancellationToken));
                 }
 
                 if (channel.Arguments.Argument("channelOptions") is { } options)
@@ -179,7 +179,7 @@ internal sealed partial class ClientIndex
         if (rest.Arguments.Argument("hostUrl") is { } host)
         {
             draft = AddClient(new ClientDraft(contract.Name, ClientKind.Refit, rest.NameLocation()), rest);
-            draft.Addresses.Add(AddressResolver.Resolve(host, _context, _cancellationToken));
+            draft.Addresses.Add(ValueFlow.ResolveAddress(host, _context, _cancellationToken));
             if (rest.Arguments.Argument("settings") is { } settings && settings.AssignmentsTo("HttpMessageHandlerFactory").Any())
             {
                 draft.Resilience = ResilienceCombination.Unreadable(settings.Syntax.GetLocation());

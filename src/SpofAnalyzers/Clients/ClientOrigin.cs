@@ -152,5 +152,5 @@ internal static class ClientNames
 
     /// <summary>Null when the name is computed.</summary>
     public static string? Constant(IOperation name, FactContext context, CancellationToken cancellationToken) =>
-        new AddressWalk(context, cancellationToken).FullText(name.Core());
+        ValueFlow.GetText(name.Core(), context, cancellationToken);
 }

@@ -127,7 +127,7 @@ internal sealed class ClientSetup(FactContext context, CallerSearch callers, Can
             || (property.Name == "Address" && context.Is(property.ContainingType, GrpcOptions))
         )
         {
-            draft.Addresses.Add(AddressResolver.Resolve(assignment.Value, context, cancellationToken));
+            draft.Addresses.Add(ValueFlow.ResolveAddress(assignment.Value, context, cancellationToken));
         }
         else if (isClient && property.Name == "Timeout")
         {

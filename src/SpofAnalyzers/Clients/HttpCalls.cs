@@ -23,7 +23,7 @@ internal static class HttpCalls
             return null;
         }
 
-        var address = AddressResolver.Resolve(uri, context, cancellationToken);
+        var address = ValueFlow.ResolveAddress(uri, context, cancellationToken);
         return address.Source switch
         {
             AddressSource.Unknown => null,

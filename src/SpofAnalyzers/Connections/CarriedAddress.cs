@@ -45,7 +45,7 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
         var core = value.Core();
         if (WrittenLists.AreOfText(core.Type))
         {
-            return AddressResolver.Resolve(core, context, cancellationToken);
+            return ValueFlow.ResolveAddress(core, context, cancellationToken);
         }
 
         if (depth == 0)
@@ -55,7 +55,7 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
 
         if (ConfigurationReads.IsConfiguration(core.Type))
         {
-            return new AddressWalk(context, cancellationToken).Section(core) is { Length: > 0 } section
+            return ValueFlow.GetSection(core, context, cancellationToken) is { Length: > 0 } section
                 ? new()
                 {
                     Source = AddressSource.ConfigurationKey,
@@ -153,7 +153,7 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
         {
             if (
                 carrier[0] == '='
-                && new AddressWalk(context, cancellationToken).FollowMember(value, carrier.Substring(1)) is { } address
+                && ValueFlow.ResolveOption(value, carrier.Substring(1), context, cancellationToken) is { } address
             )
             {
                 return address;
@@ -166,14 +166,13 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
     /// <summary>The setting that <c>section.Bind(options)</c> fills the address from: the one that a file has, else that of the last and usual property.</summary>
     private AddressFact? OfBinding(IAnonymousFunctionOperation setup)
     {
-        var walk = new AddressWalk(context, cancellationToken);
         var keys = (
             from call in setup.Descendants().OfType<IInvocationOperation>()
             where call.TargetMethod.Name == "Bind" && call.Arguments.Argument("instance")?.Core() is IParameterReferenceOperation
             let section = new[]
             {
-                walk.Section(call.Arguments[0].Value.Core()),
-                call.Arguments.Argument("key") is { } key ? walk.FullText(key) : "",
+                ValueFlow.GetSection(call.Arguments[0].Value.Core(), context, cancellationToken),
+                call.Arguments.Argument("key") is { } key ? ValueFlow.GetText(key, context, cancellationToken) : "",
             }
             where !section.Contains(null)
             from carrier in api.Carriers.Where(c => c[0] == '=')

@@ -35,7 +35,7 @@ internal sealed record CloudRegion(string Name, Location Location)
                 default:
                     return
                         core.Type?.SpecialType == SpecialType.System_String
-                        && AddressResolver.Resolve(core, context, cancellationToken)
+                        && ValueFlow.ResolveAddress(core, context, cancellationToken)
                             is { Source: AddressSource.Literal, IsPartial: false, Text: { Length: > 0 } text } fact
                         ? new(text, fact.Location)
                         : null;

@@ -195,7 +195,7 @@ internal static class ConnectionFacts
                 && argument.Value.ConstantValue is not { HasValue: true, Value: null or "" }
             )
             {
-                return new(api, AddressResolver.Resolve(argument.Value, context, cancellationToken), [], operation);
+                return new(api, ValueFlow.ResolveAddress(argument.Value, context, cancellationToken), [], operation);
             }
         }
 
@@ -219,7 +219,7 @@ internal static class ConnectionFacts
             return null;
         }
 
-        var name = new AddressWalk(context, cancellationToken).FullText(argument.Value);
+        var name = ValueFlow.GetText(argument.Value, context, cancellationToken);
         var location = argument.Value.Syntax.GetLocation();
         return new(
             api,

@@ -157,7 +157,7 @@ internal static class EndpointSinks
 
         var owner = operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText;
         var sink = new EndpointSink(
-            AddressResolver.Resolve(value, context, cancellationToken),
+            ValueFlow.ResolveAddress(value, context, cancellationToken),
             api.Server,
             owner ?? "Program",
             operation.Syntax.GetLocation(),

@@ -64,7 +64,7 @@ internal sealed class NamedClients(NameMatch match, FactContext context, Cancell
         {
             return
                 match.Operation(first) is { } operation
-                && new AddressWalk(context, cancellationToken).Section(operation) is { Length: > 0 } section
+                && ValueFlow.GetSection(operation, context, cancellationToken) is { Length: > 0 } section
                 ? new()
                 {
                     Source = AddressSource.ConfigurationKey,

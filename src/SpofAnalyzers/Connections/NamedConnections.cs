@@ -203,7 +203,7 @@ internal sealed class NamedConnections(
 
     private AddressFact? ConnectionName(ExpressionSyntax name, ClientApi api) =>
         match.Operation(name) is { } operation
-        && new AddressWalk(context, cancellationToken).FullText(operation) is { Length: > 0 } text
+        && ValueFlow.GetText(operation, context, cancellationToken) is { Length: > 0 } text
         && text.IndexOfAny(['=', ':', ' ']) < 0
             ? ConnectionFacts.AddressOfName(api, text, name.GetLocation())
             : null;

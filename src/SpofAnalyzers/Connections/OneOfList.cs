@@ -48,7 +48,7 @@ internal sealed record OneOfList(ParsedEndpoint Endpoint, Location Value, Immuta
         CancellationToken cancellationToken
     )
     {
-        var address = AddressResolver.Resolve(text, context, cancellationToken);
+        var address = ValueFlow.ResolveAddress(text, context, cancellationToken);
         switch (address)
         {
             case { Source: AddressSource.Literal, IsPartial: false, Text: { } literal }:

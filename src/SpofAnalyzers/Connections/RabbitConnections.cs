@@ -32,7 +32,7 @@ internal static class RabbitConnections
         var value = settings["Uri"] ?? settings["HostName"] ?? settings["Endpoint"];
         return value is null
             ? AddressFact.Unknown("no host is set on the connection factory here", creation.Syntax.GetLocation())
-            : AddressResolver.Resolve(value, context, cancellationToken);
+            : ValueFlow.ResolveAddress(value, context, cancellationToken);
     }
 
     /// <summary>Hosts passed to <c>CreateConnection</c>: a list of names or endpoints, or <c>AmqpTcpEndpoint.ParseMultiple(text)</c>.</summary>
@@ -52,6 +52,6 @@ internal static class RabbitConnections
         }
 
         options.Add(ClientApis.HostList);
-        return AddressResolver.Resolve(list, context, cancellationToken);
+        return ValueFlow.ResolveAddress(list, context, cancellationToken);
     }
 }

@@ -26,7 +26,7 @@ internal static class RedisConnections
 
             if (argument.Parameter.Type.SpecialType == SpecialType.System_String)
             {
-                address ??= AddressResolver.Resolve(argument.Value, context, cancellationToken);
+                address ??= ValueFlow.ResolveAddress(argument.Value, context, cancellationToken);
             }
             else if (argument.Value.Type?.Name == "ConfigurationOptions")
             {
@@ -64,7 +64,7 @@ internal static class RedisConnections
         {
             return text.Type?.Name == "ConfigurationOptions"
                 ? OfOptions(text, options, context, cancellationToken)
-                : AddressResolver.Resolve(text, context, cancellationToken);
+                : ValueFlow.ResolveAddress(text, context, cancellationToken);
         }
 
         return EndPoints(settings, options, context, cancellationToken);
@@ -77,7 +77,7 @@ internal static class RedisConnections
             .Descendants()
             .OfType<IObjectCreationOperation>()
             .Where(c => c.Type?.Name == "ConnectionGroupMember")
-            .Select(c => AddressResolver.Resolve(c.Arguments[0].Value, context, cancellationToken))
+            .Select(c => ValueFlow.ResolveAddress(c.Arguments[0].Value, context, cancellationToken))
             .ToList();
         return members.Count > 0 && members.TrueForAll(m => m is { Source: AddressSource.Literal, Text: not null })
             ? members[0] with
@@ -105,7 +105,7 @@ internal static class RedisConnections
             }
         )
         {
-            return AddressResolver.Resolve(text.Value, context, cancellationToken);
+            return ValueFlow.ResolveAddress(text.Value, context, cancellationToken);
         }
 
         return EndPoints(settings, options, context, cancellationToken)
@@ -136,7 +136,7 @@ internal static class RedisConnections
             options.Add(ClientApis.HostList);
         }
 
-        var facts = adds.Select(a => AddressResolver.Resolve(a.Arguments[0].Value, context, cancellationToken)).ToList();
+        var facts = adds.Select(a => ValueFlow.ResolveAddress(a.Arguments[0].Value, context, cancellationToken)).ToList();
         return facts.All(f => f is { Source: AddressSource.Literal, Text: not null })
             ? facts[0] with
             {

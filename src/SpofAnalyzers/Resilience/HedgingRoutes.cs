@@ -43,7 +43,7 @@ internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? U
         {
             var addresses = group
                 .AssignmentsTo("Uri")
-                .Select(a => AddressResolver.Resolve(a.Value, context, cancellationToken))
+                .Select(a => ValueFlow.ResolveAddress(a.Value, context, cancellationToken))
                 .ToList();
             if (addresses.Count > 1)
             {

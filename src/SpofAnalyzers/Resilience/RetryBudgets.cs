@@ -43,7 +43,7 @@ internal static class RetryBudgets
 
     /// <summary>The number that all environments which set the key agree on.</summary>
     public static double? Number(IOperation section, string key, FactContext context, CancellationToken cancellationToken) =>
-        new AddressWalk(context, cancellationToken).Section(section) is { } name
+        ValueFlow.GetSection(section, context, cancellationToken) is { } name
         && context.Configuration.Lookup(ConfigurationReads.Join(name, key)).Select(v => v.Value).Distinct().ToList() is [var text]
         && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             ? number

@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis.Operations;
 using Spof.Libraries;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
+using SpofAnalyzers.Flow;
 using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Facts;
@@ -85,6 +86,6 @@ internal sealed class FactProbe
     public static AddressFact Address(string source)
     {
         var probe = new FactProbe(source);
-        return AddressResolver.Resolve(Assert.Single(probe.Used), probe.Context, TestContext.Current.CancellationToken);
+        return ValueFlow.ResolveAddress(Assert.Single(probe.Used), probe.Context, TestContext.Current.CancellationToken);
     }
 }

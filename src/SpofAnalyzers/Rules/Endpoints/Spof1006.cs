@@ -124,7 +124,7 @@ internal sealed class Spof1006() : OperationRule(Rule)
             if (
                 destination?.Core() is not IObjectCreationOperation config
                 || ObjectSettings.SettingsOfObject(config)["Address"] is not { } address
-                || AddressResolver.Resolve(address, context, cancellationToken)
+                || ValueFlow.ResolveAddress(address, context, cancellationToken)
                     is not { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text }
                 || EndpointParser.Parse(text).Endpoints is not [{ Host: var host }]
             )

@@ -48,7 +48,7 @@ internal sealed class Spof1007() : OperationRule(Rule)
             return null;
         }
 
-        var fact = AddressResolver.Resolve(address, context, cancellationToken);
+        var fact = ValueFlow.ResolveAddress(address, context, cancellationToken);
         var isDiscovered = DiscoveredServices.IsDefault(context, cancellationToken);
         foreach (var (text, place) in Texts(fact, context))
         {

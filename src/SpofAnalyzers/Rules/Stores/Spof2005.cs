@@ -101,7 +101,7 @@ internal sealed class Spof2005() : OperationRule(Rule)
         )
         {
             return arguments.Argument("connectionString") is { Type.SpecialType: SpecialType.System_String } text
-                ? (AddressResolver.Resolve(text, context, cancellationToken), true)
+                ? (ValueFlow.ResolveAddress(text, context, cancellationToken), true)
                 : null;
         }
 

@@ -86,9 +86,7 @@ internal sealed class Spof2006() : OperationRule(Rule)
     private static bool IsMemory(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var text = call.Arguments.Argument("connectionString") ?? TextOf(call.Arguments.Argument("connection"));
-        return text is not null
-            && new AddressWalk(context, cancellationToken).FullText(text) is { } known
-            && SqliteText.IsMemory(known);
+        return text is not null && ValueFlow.GetText(text, context, cancellationToken) is { } known && SqliteText.IsMemory(known);
     }
 
     private static IOperation? TextOf(IOperation? connection) =>

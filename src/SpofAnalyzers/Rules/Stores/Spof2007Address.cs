@@ -9,7 +9,7 @@ internal static class Spof2007Address
         if (argument.Core().Type?.SpecialType == SpecialType.System_String)
         {
             // The name of a service is a known address too: a direct connection binds to what stands behind it.
-            var address = AddressResolver.Resolve(argument, context, cancellationToken);
+            var address = ValueFlow.ResolveAddress(argument, context, cancellationToken);
             return address is { Source: AddressSource.ServiceDiscovery, Text: not null }
                 ? address with
                 {
@@ -33,7 +33,7 @@ internal static class Spof2007Address
     {
         var known = ObjectSettings.SettingsOfObject(settings);
         return known["Server"]?.Core() is IObjectCreationOperation { Arguments: [var host, ..] }
-            ? AddressResolver.Resolve(host.Value, context, cancellationToken)
+            ? ValueFlow.ResolveAddress(host.Value, context, cancellationToken)
             : OfOrigin(known.Origin, context, cancellationToken);
     }
 

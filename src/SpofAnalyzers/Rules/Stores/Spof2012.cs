@@ -60,7 +60,7 @@ internal sealed class Spof2012() : OperationRule(Rule)
         creation is { } made
         && ObjectSettings.SettingsOfObject(made) is var settings
         && (settings["Name"] ?? (settings.Origin as IObjectCreationOperation)?.Arguments.Argument("name")) is { } name
-            ? new AddressWalk(context, cancellationToken).FullText(name)
+            ? ValueFlow.GetText(name, context, cancellationToken)
             : null;
 
     private static bool IsOne(IOperation value) => value.Core().ConstantValue is { HasValue: true, Value: (short)1 or 1 or 1L };

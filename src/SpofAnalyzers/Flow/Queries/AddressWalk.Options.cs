@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>The part that knows options classes: the section that one is bound to, and the path of properties down from it.</summary>
 internal sealed partial class AddressWalk

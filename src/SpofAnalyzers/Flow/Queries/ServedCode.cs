@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>Proves that code runs while the server serves, as its place shows: an endpoint, a controller, the work of a hosted service.</summary>
 internal static class ServedCode

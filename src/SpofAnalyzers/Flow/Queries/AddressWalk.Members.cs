@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>The part that knows configuration, environment variables and pass-through members.</summary>
 internal sealed partial class AddressWalk

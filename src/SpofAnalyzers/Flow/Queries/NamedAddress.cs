@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>The address that an expression in a call matched by name stands for.</summary>
 internal static class NamedAddress
@@ -12,7 +12,7 @@ internal static class NamedAddress
     )
     {
         var fact = match.Operation(value) is { } operation
-            ? AddressResolver.Resolve(operation, context, cancellationToken)
+            ? ValueFlow.ResolveAddress(operation, context, cancellationToken)
             : AddressFact.Unknown("the value is computed at run time", value.GetLocation());
         return fact.Source == AddressSource.Unknown && KeyOf(Written(value), match, context, cancellationToken) is { } key
             ? new()
@@ -70,7 +70,7 @@ internal static class NamedAddress
         NameMatch match,
         FactContext context,
         CancellationToken cancellationToken
-    ) => match.Operation(key) is { } operation ? new AddressWalk(context, cancellationToken).FullText(operation) : null;
+    ) => match.Operation(key) is { } operation ? ValueFlow.GetText(operation, context, cancellationToken) : null;
 
     /// <summary>Something of an unknown type that is called a configuration.</summary>
     private static bool IsConfiguration(ExpressionSyntax read, NameMatch match) =>

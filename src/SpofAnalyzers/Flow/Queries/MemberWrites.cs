@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>Finds the one value that a field or property gets; cached per compilation.</summary>
 internal sealed class MemberWrites

@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>
 /// The calls that lead from one project into the set-up methods of the projects it references. What such a method registers belongs to

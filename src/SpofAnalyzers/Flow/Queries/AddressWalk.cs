@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>One walk from a value back to its text or key. Bounded in depth, so that code that refers to itself ends it.</summary>
 internal sealed partial class AddressWalk

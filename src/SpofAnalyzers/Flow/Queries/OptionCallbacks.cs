@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>
 /// What code itself sets an option to, in <c>Configure&lt;T&gt;(options => options.Url = …)</c>. Known only where that is the one place in the

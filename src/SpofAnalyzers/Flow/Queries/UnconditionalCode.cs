@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>Proves that code of the start always runs, so that no flag, provider switch or environment chooses something else.</summary>
 internal static class UnconditionalCode

@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>The part that puts texts together: sums, interpolations, formats.</summary>
 internal sealed partial class AddressWalk

@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>When a piece of code runs: while the host is built and started, per request, or as background work.</summary>
 internal static class CodePhase
@@ -168,12 +168,4 @@ internal static class CodePhase
     public static bool IsHosted(INamedTypeSymbol? type) =>
         type is not null
         && (type.AllInterfaces.Any(i => i.Name == "IHostedService") || type.BaseType?.Name is "BackgroundService");
-}
-
-[Flags]
-internal enum UsePhase
-{
-    Startup = 1,
-    Request = 2,
-    Background = 4,
 }

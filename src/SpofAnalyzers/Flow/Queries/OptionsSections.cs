@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>
 /// Which configuration section an options class is bound to: from <c>Configure&lt;T&gt;</c>, <c>Bind</c>, <c>BindConfiguration</c> and
@@ -222,7 +222,7 @@ internal sealed class OptionsSections
 
     private static string? TextArgument(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         call.Arguments.Select(a => a.Value).FirstOrDefault(v => v.Type?.SpecialType == SpecialType.System_String) is { } text
-            ? new AddressWalk(context, cancellationToken).FullText(text)
+            ? ValueFlow.GetText(text, context, cancellationToken)
             : null;
 
     private static string? SectionArgument(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)

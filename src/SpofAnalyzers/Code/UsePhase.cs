@@ -1,0 +1,10 @@
+namespace SpofAnalyzers.Code;
+
+/// <summary>When code runs or a dependency is used.</summary>
+[Flags]
+internal enum UsePhase
+{
+    Startup = 1,
+    Request = 2,
+    Background = 4,
+}
