@@ -3,7 +3,7 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>What is read of Razor files: injected things and blocks of members, in their lines. All else is listed.</summary>
+/// <summary>Razor files are compiled as C# that keeps its lines. A file that is not fully read is a gap.</summary>
 public sealed class RazorTests
 {
     private const string Project = """
@@ -86,13 +86,14 @@ public sealed class RazorTests
     }
 
     [Theory]
-    [InlineData("@{ var price = Prices.Get(); }")]
-    [InlineData("<p>@(await Prices.GetAsync())</p>")]
-    [InlineData("@code { void Row() { <p>one</p> } }")]
-    [InlineData("@code { RenderFragment Row => @<p>@(await Prices.GetAsync())</p>; }")]
+    [InlineData("@{ var price = Prices.Get();")]
+    [InlineData("<p>@(await Prices.GetAsync()</p>")]
+    [InlineData("@if (true) { <p>one }")]
+    [InlineData("@{ var price = ; }")]
+    [InlineData("<a @onclick=\"Go Go\"/>")]
     [InlineData("@code { RenderFragment Row => @<p>one; }")]
     [InlineData("@inject")]
-    public async Task Statements_in_markup_are_listed_as_not_read(string text)
+    public async Task Malformed_files_are_listed_as_partly_read(string text)
     {
         using var repository = Shop()
             .With("Pages/A.razor", text)
@@ -103,7 +104,7 @@ public sealed class RazorTests
             (
                 "Shop.csproj:1",
                 GapKind.Unread,
-                "2 Razor files are only partly read (Pages/A.razor, Pages/B.razor): statements in markup and code blocks mixed with markup are skipped."
+                "2 Razor files are only partly read (Pages/A.razor, Pages/B.razor): the syntax is invalid or not supported, so code may be missed."
             ),
             (gap.At.ToString(), gap.Kind, gap.Reason)
         );
@@ -158,10 +159,14 @@ public sealed class RazorTests
                 "Pages/Wide.razor",
                 "@inject Shop" + spaces + "!\n@using A" + spaces + "!\n@inherits B" + spaces + "!\n@*" + spaces
             )
-            .With("Pages/Many.razor", string.Concat(Enumerable.Repeat("@code {}\n", 200_000)));
+            .With("Pages/Many.razor", string.Concat(Enumerable.Repeat("@code {}\n", 200_000)))
+            .With("Pages/Nested.razor", string.Concat(Enumerable.Repeat("@{<p>);", 20_000)));
 
         Assert.Contains((await repository.ReadAsync()).Gaps, g =>
-            g.Reason.StartsWith("2 Razor files are only partly read", StringComparison.Ordinal)
+            g.Reason.StartsWith(
+                "2 Razor files are only partly read (Pages/Nested.razor, Pages/Wide.razor)",
+                StringComparison.Ordinal
+            )
         );
     }
 }

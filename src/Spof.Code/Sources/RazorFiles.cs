@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis.CSharp;
 using Spof.Code.Projects;
 using Spof.Text;
@@ -16,26 +17,43 @@ internal sealed class RazorFiles(
     /// <summary>So many files are named; a component library has hundreds.</summary>
     private const int Named = 5;
 
-    private readonly Dictionary<string, string?> _texts = new(ScanRoot.PathComparer);
+    // Without backtracking, the time is linear in the length of the file.
+    private static readonly Regex TypeParameter = new(
+        @"^[ \t]*@typeparam[ \t]",
+        RegexOptions.Multiline | RegexOptions.NonBacktracking
+    );
 
-    /// <summary>One tree for each file, without imports. Files that could not be read wholly are counted in one gap.</summary>
-    public IEnumerable<SyntaxTree> Trees()
+    /// <summary>A return type, a name and an opening parenthesis.</summary>
+    private static readonly Regex Method = new(
+        @"[\w>\]?][ \t]+(?<name>\w+)\(",
+        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
+    );
+
+    /// <summary>The limit for the type parameters of a component. It bounds the text that each use generates.</summary>
+    private const int MaxArity = 16;
+
+    /// <summary>Returns one tree for each file except import files. One gap lists the files that are only partly read.</summary>
+    /// <param name="sources">The C# files of the project, which include the code-behind files.</param>
+    public List<SyntaxTree> Parse(IEnumerable<SyntaxTree> sources)
     {
+        var documents = ParseDocuments(sources);
+        var imports = documents.Where(d => IsImports(d.Path)).OrderBy(d => d.Path.Length).ToList();
+        var trees = new List<SyntaxTree>();
         var parts = new List<string>();
-        foreach (var path in project.Pages)
+        foreach (var document in documents)
         {
-            if (TextOf(path) is not { } text || IsImports(path))
+            var isWhole = document.IsWhole;
+            if (!IsImports(document.Path))
             {
-                continue;
+                var tree = CreateTree(document, imports.Where(i => AppliesTo(i.Path, document.Path)));
+                isWhole &= tree is not null && !tree.GetDiagnostics().Any(d => d.Severity == DiagnosticSeverity.Error);
+                trees.AddRange(tree is null ? [] : [tree]);
             }
 
-            var source = RazorSource.Read(path, text, [.. ImportsFor(path)], project);
-            if (!source.IsWhole)
+            if (!isWhole)
             {
-                parts.Add(root.Relative(path));
+                parts.Add(root.Relative(document.Path));
             }
-
-            yield return CSharpSyntaxTree.ParseText(source.Text, options, root.Relative(path));
         }
 
         if (parts.Count > 0)
@@ -44,27 +62,42 @@ internal sealed class RazorFiles(
             gaps.Add(
                 new Gap(
                     root.At(project.Path),
-                    $"{parts.Count} Razor {(parts.Count == 1 ? "file is" : "files are")} only partly read ({names}): statements in markup and code blocks mixed with markup are skipped."
+                    $"{parts.Count} Razor {(parts.Count == 1 ? "file is" : "files are")} only partly read ({names}): the syntax is invalid or not supported, so code may be missed."
                 )
             );
         }
+
+        return trees;
     }
+
+    private List<RazorDocument> ParseDocuments(IEnumerable<SyntaxTree> sources)
+    {
+        var texts = project.Pages.Select(path => (Path: path, Text: Read(path)!)).Where(f => f.Text is not null).ToList();
+        var arities = new Dictionary<string, int>();
+        foreach (var (path, text) in texts.Where(f => RazorDocument.IsComponent(f.Path)))
+        {
+            arities[Path.GetFileNameWithoutExtension(path)] = Math.Min(TypeParameter.Count(text), MaxArity);
+        }
+
+        var codeBehind = sources.ToLookup(t => t.FilePath, ScanRoot.PathComparer);
+        return texts.ConvertAll(file =>
+        {
+            var code = codeBehind[root.Relative(file.Path) + ".cs"].Select(t => t.ToString()).Append(file.Text);
+            var methods = code.SelectMany(c => Method.Matches(c)).Select(m => m.Groups["name"].Value).ToHashSet();
+            return RazorParser.Parse(file.Path, file.Text, new RazorNames(arities, methods));
+        });
+    }
+
+    private SyntaxTree? CreateTree(RazorDocument document, IEnumerable<RazorDocument> imports) =>
+        RazorSource.Generate(document, imports, project) is { } text && Nesting.TooDeepAt(text.Length, text.CopyTo) is null
+            ? CSharpSyntaxTree.ParseText(text, options, root.Relative(document.Path))
+            : null;
 
     private static bool IsImports(string path) => Path.GetFileName(path) is "_Imports.razor" or "_ViewImports.cshtml";
 
-    /// <summary>Texts of the imports in the folder of the file and above it, outermost first.</summary>
-    private IEnumerable<string> ImportsFor(string path) =>
-        project
-            .Pages.Where(p =>
-                IsImports(p)
-                && Path.GetExtension(p).Equals(Path.GetExtension(path), StringComparison.OrdinalIgnoreCase)
-                && path.StartsWith(Path.GetDirectoryName(p)! + Path.DirectorySeparatorChar, StringComparison.Ordinal)
-            )
-            .OrderBy(p => p.Length)
-            .Select(TextOf)
-            .OfType<string>();
-
-    private string? TextOf(string path) => _texts.GetOrAdd(path, Read);
+    private static bool AppliesTo(string imports, string path) =>
+        RazorDocument.IsComponent(imports) == RazorDocument.IsComponent(path)
+        && path.StartsWith(Path.GetDirectoryName(imports)! + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 
     private string? Read(string path)
     {

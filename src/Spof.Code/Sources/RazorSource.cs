@@ -1,185 +1,300 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis.CSharp;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Text;
 using Spof.Code.Projects;
 
 namespace Spof.Code.Sources;
 
-/// <summary>
-/// The C# of a Razor file that can be told without a Razor compiler: what is injected and the members of its <c>@code</c> or
-/// <c>@functions</c> blocks, each in the line where the file has it, and calls on what is injected. What else markup says is not read, in templates neither.
-/// </summary>
-/// <param name="Text">A class of the file's name.</param>
-/// <param name="IsWhole">False when something is left that may hold statements.</param>
-internal sealed record RazorSource(string Text, bool IsWhole)
+/// <summary>Writes the class for a Razor file. The C# of the file stays on its lines; docs/architecture.md describes the output.</summary>
+internal sealed class RazorSource
 {
-    private const string ComponentUsings =
-        "using System;using System.Collections.Generic;using System.Linq;using System.Threading.Tasks;using Microsoft.AspNetCore.Components;";
-    private const string ViewUsings =
-        "using System;using System.Collections.Generic;using System.Linq;using System.Threading.Tasks;using Microsoft.AspNetCore.Mvc;using Microsoft.AspNetCore.Mvc.Rendering;";
+    private const string Components = "global::Microsoft.AspNetCore.Components";
+    private const string Mvc = "global::Microsoft.AspNetCore.Mvc";
+    private const string Task = "global::System.Threading.Tasks.Task";
 
-    /// <summary>More than people write; each is looked at with all that follows it.</summary>
-    private const int MaxBlocks = 20;
+    /// <summary>The limit for the generated text, in characters. It is twice the limit for a source file.</summary>
+    private const int MaxLength = 16 * 1024 * 1024;
 
-    // Without backtracking: the time to read a file grows with its length alone, whatever it holds.
-    private static readonly Regex Comment = new(@"@\*.*?\*@", RegexOptions.Singleline | RegexOptions.NonBacktracking);
+    /// <summary>Empty methods. Their calls record what the markup renders and which events it handles.</summary>
+    private const string Markers =
+        "private static void RenderComponent<TRendered>() { } private static void UseDefaultLayout<TDefaultLayout>() { } "
+        + "private static void RenderPartial(string name) { } private static void HandleEvent(object handler) { } "
+        + $"private static void HandleEvent(global::System.Action handler) {{ }} private static void HandleEvent(global::System.Func<{Task}> handler) {{ }} "
+        + "private static void HandleEvent(global::System.Action<dynamic> handler) { }";
 
-    /// <summary>An injected property, or the beginning of a block of members.</summary>
-    private static readonly Regex CSharpPart = new(
-        @"^[ \t]*@inject[ \t]+(?<type>[\w.:<>,?\[\] \t]+?)[ \t]+(?<name>\w+)[ \t]*;?[ \t]*\r?$|@(code|functions)\s*(?<open>\{)",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
-    );
+    private static readonly string[] CommonUsings =
+    [
+        "global::System",
+        "global::System.Collections.Generic",
+        "global::System.Linq",
+        "global::System.Threading.Tasks",
+    ];
 
-    private static readonly Regex Using = new(
-        @"^[ \t]*@using[ \t]+(?<name>[\w.:<>,= \t]+?)[ \t]*;?[ \t]*\r?$",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
-    );
+    private static readonly Regex ModelParameter = new(@"\bTModel\b", RegexOptions.NonBacktracking);
 
-    private static readonly Regex Namespace = new(
-        @"^[ \t]*@namespace[ \t]+(?<name>[\w.]+)",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
-    );
+    private readonly RazorDocument _document;
+    private readonly RazorDocument[] _documents;
+    private readonly ProjectFile _project;
+    private readonly bool _isComponent;
+    private readonly TextLineCollection _lines;
+    private readonly string _declaration;
+    private readonly string _model;
+    private readonly StringBuilder _output = new();
+    private readonly Dictionary<string, RazorPiece> _injected = [];
+    private Scope _scope = Scope.Namespace;
+    private int _line;
+    private int _startOfLine;
+    private int _methods;
+    private bool _hasBaseList;
 
-    private static readonly Regex Inherits = new(
-        @"^[ \t]*@inherits[ \t]+(?<name>[\w.:<>,?\[\] \t]+?)[ \t]*;?[ \t]*\r?$",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
-    );
-
-    private static readonly Regex TypeParameter = new(
-        @"^[ \t]*@typeparam[ \t]+(?<name>\w+)",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
-    );
-
-    /// <summary>A block of statements, a call that is waited for, or a block of members that was not understood.</summary>
-    private static readonly Regex Statement = new(
-        @"@\{|\bawait\b|@(code|functions)\s*\{|@inject\b",
-        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
-    );
-
-    /// <param name="path">Full path of the file.</param>
-    /// <param name="text">Its text.</param>
-    /// <param name="imports">Texts of the imports that count for it, outermost first.</param>
-    /// <param name="project">The project that it belongs to.</param>
-    public static RazorSource Read(string path, string text, IReadOnlyList<string> imports, ProjectFile project)
+    private RazorSource(RazorDocument document, IEnumerable<RazorDocument> imports, ProjectFile project)
     {
-        text = Comment.Replace(text, m => Blank(m.Value));
-        var options = new CSharpParseOptions(project.LanguageVersion);
-        var injected = imports
-            .Append(text)
-            .SelectMany(f => CSharpPart.Matches(f))
-            .Select(m => m.Groups["name"].Value)
-            .Where(n => n.Length > 0)
-            .ToHashSet();
-        var members = new StringBuilder();
-        var markup = new StringBuilder();
-        var at = 0;
-        var blocks = 0;
-        foreach (Match part in CSharpPart.Matches(text))
+        _document = document;
+        _documents = [.. imports, document];
+        _project = project;
+        _isComponent = RazorDocument.IsComponent(document.Path);
+        _lines = SourceText.From(document.Text).Lines;
+        _model = GetDirectives("model").LastOrDefault() ?? "dynamic";
+        var parameters = string.Join(", ", document.GetDirectives("typeparam").Select(p => p.Split(' ', '\t')[0]));
+        _declaration = "public partial class " + GetClassName() + (parameters.Length > 0 ? $"<{parameters}>" : "");
+    }
+
+    private enum Scope
+    {
+        Namespace,
+        Class,
+        Method,
+    }
+
+    /// <summary>Returns the C# for a Razor file; null if it exceeds the size limit.</summary>
+    /// <param name="document">The file.</param>
+    /// <param name="imports">The import files that apply to it, outermost first.</param>
+    /// <param name="project">The project that contains it.</param>
+    public static string? Generate(RazorDocument document, IEnumerable<RazorDocument> imports, ProjectFile project) =>
+        new RazorSource(document, imports, project).Generate();
+
+    private string? Generate()
+    {
+        WriteHeader();
+        foreach (var piece in _document.Pieces)
         {
-            if (part.Index < at)
+            WritePiece(piece);
+            if (_output.Length > MaxLength)
             {
-                continue;
-            }
-
-            Skip(part.Index);
-            if (part.Groups["open"] is { Success: true, Index: var open })
-            {
-                var code = text[open..];
-                if (
-                    ++blocks > MaxBlocks
-                    || (LengthOfBlock(code, options) ?? LengthOfBlock(code = RazorTemplates.Without(code, markup), options))
-                        is not { } length
-                )
-                {
-                    // Where it ends is not known.
-                    Skip(text.Length);
-                    break;
-                }
-
-                members.Append(Blank(text[part.Index..(open + 1)])).Append(code, 1, length - 2).Append(' ');
-                at = open + length;
-            }
-            else
-            {
-                members.Append(PropertyOf(part));
-                at = part.Index + part.Length;
+                return null;
             }
         }
 
-        Skip(text.Length);
-        return new RazorSource(
-            HeaderOf(path, text, imports, project) + members + "\n}}\n",
-            !Statement.IsMatch(markup.ToString())
-        );
-
-        void Skip(int end)
+        _output.Append('\n');
+        Enter(Scope.Class);
+        _output.Append(Markers);
+        if (!_isComponent && _project.UsesAspNetCore)
         {
-            members.Append(RazorCalls.Keep(text[at..end], injected, at));
-            markup.Append(text, at, end - at).Append('\n');
-            at = end;
+            WriteViewMembers();
+        }
+
+        return _output.Append("\n}}\n").ToString();
+    }
+
+    /// <summary>Writes the namespace, the using directives and everything imported on the first line.</summary>
+    private void WriteHeader()
+    {
+        string[] frameworkUsings = _isComponent ? [Components] : [Mvc, Mvc + ".Rendering", Mvc + ".ViewFeatures"];
+        _output.Append($"namespace {GetNamespace()} {{ ");
+        foreach (var name in CommonUsings.Concat(frameworkUsings).Concat(GetDirectives("using")).Distinct())
+        {
+            _output.Append($"using {name}; ");
+        }
+
+        // The innermost directive wins.
+        foreach (var inject in _documents.SelectMany(d => d.Pieces).Where(p => p.Directive == "inject"))
+        {
+            _injected[SplitInject(inject.Text).Name] = inject;
+        }
+
+        if (GetDirectives("layout").LastOrDefault() is { } layout && !_document.GetDirectives("layout").Any())
+        {
+            WriteDirective("layout", layout);
+        }
+
+        foreach (var piece in _documents[..^1].SelectMany(d => d.Pieces))
+        {
+            if (piece.Directive == "attribute" || (piece.Directive == "inject" && IsEffective(piece)))
+            {
+                WriteDirective(piece.Directive, piece.Text.ReplaceLineEndings(" "));
+            }
         }
     }
 
-    /// <summary>All in one line, before what the first line of the file holds.</summary>
-    private static string HeaderOf(string path, string text, IReadOnlyList<string> imports, ProjectFile project)
+    private void WritePiece(RazorPiece piece)
     {
-        var isComponent = path.EndsWith(".razor", StringComparison.OrdinalIgnoreCase);
-        string[] files = [.. imports, text];
-        var header = new StringBuilder(isComponent ? ComponentUsings : ViewUsings);
-        foreach (var name in files.SelectMany(f => Using.Matches(f)).Select(m => m.Groups["name"].Value.Trim()).Distinct())
+        if (piece.Directive == "inject" && !IsEffective(piece))
         {
-            header.Append("using ").Append(name).Append(';');
+            return;
         }
 
-        var folders = Path.GetRelativePath(project.Directory, Path.GetDirectoryName(path)!)
+        var position = _lines.GetLinePosition(piece.Start);
+        if (position.Line > _line)
+        {
+            _output.Append('\n', position.Line - _line);
+            _startOfLine = _output.Length;
+        }
+
+        if (piece.Directive is not null)
+        {
+            WriteDirective(piece.Directive, piece.Text);
+        }
+        else
+        {
+            Enter(piece.Kind == RazorPieceKind.Member ? Scope.Class : Scope.Method);
+
+            // Copied text keeps its column unless generated text has passed it.
+            var padding = piece.End > piece.Start ? position.Character - (_output.Length - _startOfLine) : 0;
+            _output.Append(' ', Math.Max(0, padding)).Append(piece.Text);
+        }
+
+        var end = _lines.GetLinePosition(piece.End);
+        _startOfLine = end.Line > position.Line ? _output.Length - end.Character : _startOfLine;
+        _line = end.Line;
+    }
+
+    private void WriteDirective(string name, string value)
+    {
+        var (scope, text) = name switch
+        {
+            "page" => (Scope.Namespace, $"[{Components}.Route({(value.Length > 0 ? value : "\"\"")})]"),
+            "layout" => (Scope.Namespace, $"[{Components}.Layout(typeof({value}))]"),
+            "attribute" => (Scope.Namespace, value),
+            "model" => (Scope.Class, $"public {value} Model {{ get; set; }}"),
+            "inject" => (Scope.Class, CreateInjectedProperty(value)),
+            _ => (_scope, ""),
+        };
+        Enter(scope);
+        _output.Append(text);
+    }
+
+    private string CreateInjectedProperty(string value)
+    {
+        var (type, name) = SplitInject(value);
+        return $"[{Components}.Inject] public {ReplaceModel(type)} {name} {{ get; set; }} = default!;";
+    }
+
+    /// <summary>Closes and opens declarations. An attribute that follows a member starts another part of the partial class.</summary>
+    private void Enter(Scope scope)
+    {
+        for (; _scope > scope; _scope--)
+        {
+            _output.Append(" } ");
+        }
+
+        if (_scope == Scope.Namespace && scope > _scope)
+        {
+            _output.Append(_declaration).Append(_hasBaseList ? "" : CreateBaseList()).Append(" { ");
+            _hasBaseList = true;
+            _scope = Scope.Class;
+        }
+
+        if (scope > _scope)
+        {
+            _output.Append($"private async {Task} RenderMarkup{++_methods}() {{ ");
+            _scope = Scope.Method;
+        }
+    }
+
+    private string CreateBaseList()
+    {
+        var baseType = GetDirectives("inherits").LastOrDefault() ?? GetDefaultBaseType();
+        var constraints = _document.GetDirectives("typeparam").Select(p => p[p.Split(' ', '\t')[0].Length..]);
+        var types = GetDirectives("implements").Distinct().Prepend(ReplaceModel(baseType));
+        return " : " + string.Join(", ", types) + string.Concat(constraints);
+    }
+
+    private string GetDefaultBaseType()
+    {
+        if (_isComponent)
+        {
+            return Components + ".ComponentBase";
+        }
+
+        if (!_project.UsesAspNetCore)
+        {
+            return "object";
+        }
+
+        return _document.GetDirectives("page").Any() ? Mvc + ".RazorPages.Page" : Mvc + ".Razor.RazorPage<TModel>";
+    }
+
+    /// <summary>Writes the members that the Razor compiler adds to every view.</summary>
+    private void WriteViewMembers()
+    {
+        List<(string Type, string Name)> helpers =
+        [
+            ($"Rendering.IHtmlHelper<{_model}>", "Html"),
+            ("Rendering.IJsonHelper", "Json"),
+            ("IViewComponentHelper", "Component"),
+            ("IUrlHelper", "Url"),
+        ];
+        if (_document.GetDirectives("page").Any())
+        {
+            helpers.Add(($"ViewFeatures.ViewDataDictionary<{_model}>", "ViewData"));
+        }
+
+        foreach (var (type, name) in helpers.Where(h => !_injected.ContainsKey(h.Name)))
+        {
+            _output.Append($" public {Mvc}.{type} {name} {{ get; }}");
+        }
+
+        _output.Append($" public override {Task} ExecuteAsync() => {Task}.CompletedTask;");
+    }
+
+    /// <summary>Returns the name that the Razor compiler uses: the file name for a component and the relative path for a view.</summary>
+    private string GetClassName()
+    {
+        var path = _isComponent ? Path.GetFileName(_document.Path) : Path.GetRelativePath(_project.Directory, _document.Path);
+        return CreateIdentifier(Path.ChangeExtension(path, null));
+    }
+
+    private string GetNamespace()
+    {
+        var owner = _documents.LastOrDefault(d => d.GetDirectives("namespace").Any());
+        if (owner is null && !_isComponent)
+        {
+            return "AspNetCoreGeneratedDocument";
+        }
+
+        var folders = Path.GetRelativePath(
+                Path.GetDirectoryName(owner?.Path ?? _project.Path)!,
+                Path.GetDirectoryName(_document.Path)!
+            )
             .Split(Path.DirectorySeparatorChar)
             .Where(f => f is not "." and not "..")
-            .Select(Identifier);
-        var space = Namespace.Match(text) is { Success: true } own
-            ? own.Groups["name"].Value
-            : string.Join('.', folders.Prepend(project.RootNamespace));
-        var parameters = string.Join(", ", TypeParameter.Matches(text).Select(m => m.Groups["name"].Value));
-        var parent = files.Reverse().Select(f => Inherits.Match(f)).FirstOrDefault(m => m.Success)?.Groups["name"].Value.Trim()
-            ?? (isComponent ? "Microsoft.AspNetCore.Components.ComponentBase" : null);
-        header
-            .Append("namespace ")
-            .Append(space)
-            .Append(" { public partial class ")
-            .Append(Identifier(Path.GetFileNameWithoutExtension(path)))
-            .Append(parameters.Length > 0 ? $"<{parameters}>" : "")
-            .Append(parent is null ? "" : " : " + parent)
-            .Append(" { ");
-        foreach (var inject in imports.SelectMany(f => CSharpPart.Matches(f)).Where(m => m.Groups["type"].Success))
+            .Select(CreateIdentifier);
+        var root = owner?.GetDirectives("namespace").Last()
+            ?? string.Join('.', _project.RootNamespace.Split('.').Select(CreateIdentifier));
+        return string.Join('.', folders.Prepend(root));
+    }
+
+    private IEnumerable<string> GetDirectives(string name) => _documents.SelectMany(d => d.GetDirectives(name));
+
+    private bool IsEffective(RazorPiece inject) => ReferenceEquals(_injected[SplitInject(inject.Text).Name].Text, inject.Text);
+
+    private string ReplaceModel(string type) => _isComponent ? type : ModelParameter.Replace(type, _ => _model);
+
+    private static (string Type, string Name) SplitInject(string value)
+    {
+        var start = value.AsSpan().LastIndexOfAny(' ', '\t') + 1;
+        return (value[..start].TrimEnd(), value[start..]);
+    }
+
+    private static string CreateIdentifier(string name)
+    {
+        var identifier = string.Concat(name.Select(c => SyntaxFacts.IsIdentifierPartCharacter(c) ? c : '_'));
+        if (!SyntaxFacts.IsValidIdentifier(identifier))
         {
-            header.Append(PropertyOf(inject)).Append(' ');
+            return "_" + identifier;
         }
 
-        return header.ToString();
+        return SyntaxFacts.GetKeywordKind(identifier) == SyntaxKind.None ? identifier : "@" + identifier;
     }
-
-    private static string PropertyOf(Match inject) =>
-        $"[Microsoft.AspNetCore.Components.Inject] public {inject.Groups["type"]} {inject.Groups["name"]} {{ get; set; }} = default!;";
-
-    /// <summary>Length of the braces with what is between them; null when that is no list of members, such as one with markup in it.</summary>
-    private static int? LengthOfBlock(string text, CSharpParseOptions options)
-    {
-        const string start = "class C";
-        return
-            SyntaxFactory.ParseMemberDeclaration(start + text, options: options, consumeFullText: false)
-                is ClassDeclarationSyntax { ContainsDiagnostics: false } block
-            ? block.CloseBraceToken.Span.End - start.Length
-            : null;
-    }
-
-    private static string Blank(string text) => string.Create(text.Length, text, static (span, from) =>
-        {
-            for (var i = 0; i < span.Length; i++)
-            {
-                span[i] = from[i] is '\r' or '\n' ? from[i] : ' ';
-            }
-        });
-
-    private static string Identifier(string name) =>
-        string.Concat(name.Select((c, i) => char.IsLetter(c) || c is '_' || (char.IsDigit(c) && i > 0) ? c : '_'));
 }

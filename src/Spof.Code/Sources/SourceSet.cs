@@ -57,7 +57,7 @@ internal sealed class SourceSet(ScanRoot root, ScanBudget budget)
             }
         }
 
-        foreach (var tree in new RazorFiles(root, project, options, gaps, budget).Trees())
+        foreach (var tree in new RazorFiles(root, project, options, gaps, budget).Parse(written))
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (CheckDepth(tree) is { } tooDeep)

@@ -13,7 +13,9 @@ internal sealed class RazorViews(ProgramCode code, EntryWork work)
         _layouts ??= OfLayouts([.. ByName.Where(named => named.Key.Contains("Layout")).SelectMany(named => named)]);
 
     private ILookup<string, DeclaredType> ByName =>
-        _byName ??= Array.FindAll(code.Declared.All, IsMarkup).ToLookup(t => t.Name, StringComparer.OrdinalIgnoreCase);
+        _byName ??= Array
+            .FindAll(code.Declared.All, IsMarkup)
+            .ToLookup(t => Path.GetFileNameWithoutExtension(t.Parts[0].SyntaxTree.FilePath), StringComparer.OrdinalIgnoreCase);
 
     public static bool IsMarkup(DeclaredType type) =>
         type.Parts[0].SyntaxTree.FilePath.EndsWith(Extension, StringComparison.OrdinalIgnoreCase);
@@ -44,6 +46,10 @@ internal sealed class RazorViews(ProgramCode code, EntryWork work)
                 ProgramTypes.IsComputed(p)
                     ? new Work(Frame.OfMember(p, page, page))
                     : new Work(null, code.Types.Read(p.Type, Frame.TypeArgumentsOf(page)))
+            )
+            .Concat(
+                page.Declared.Methods.Where(m => m.Identifier.ValueText.StartsWith("RenderMarkup", StringComparison.Ordinal))
+                    .Select(m => new Work(Frame.OfMember(m, page, page)))
             )
             .Where(w => w.Body is not null || w.Made is not null);
 

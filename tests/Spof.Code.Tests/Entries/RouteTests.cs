@@ -305,7 +305,7 @@ public sealed class RouteTests
             GET /Docks/Row: Ships
             GET /Docks/Rules: Weather
             start-up:
-            class _Tide: tides
+            class Views_Shared__Tide: tides
             """,
             await Harbour.NeedsAsync(
                 "",

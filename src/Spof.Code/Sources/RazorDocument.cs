@@ -1,0 +1,36 @@
+namespace Spof.Code.Sources;
+
+/// <summary>The place of a <see cref="RazorPiece"/> in the generated class.</summary>
+internal enum RazorPieceKind
+{
+    /// <summary>Part of a method that renders markup.</summary>
+    Statement,
+
+    /// <summary>Part of a member from a <c>@code</c> or <c>@functions</c> block.</summary>
+    Member,
+
+    /// <summary>The value of a directive such as <c>@inject</c>.</summary>
+    Directive,
+}
+
+/// <summary>A fragment of the C# for a Razor file.</summary>
+/// <param name="Kind">The place of the fragment in the generated class.</param>
+/// <param name="Start">The offset in the Razor file.</param>
+/// <param name="End">The end of the copied text. It equals <paramref name="Start"/> for generated text, which has no line breaks.</param>
+/// <param name="Text">The C#.</param>
+/// <param name="Directive">The name of the directive without <c>@</c>; null for the other kinds.</param>
+internal readonly record struct RazorPiece(RazorPieceKind Kind, int Start, int End, string Text, string? Directive = null);
+
+/// <summary>A parsed Razor file.</summary>
+/// <param name="Path">The full path.</param>
+/// <param name="Text">The content.</param>
+/// <param name="Pieces">The C# in source order.</param>
+/// <param name="IsWhole">False if a construct is malformed or nested too deeply, so that code may be missing.</param>
+internal sealed record RazorDocument(string Path, string Text, IReadOnlyList<RazorPiece> Pieces, bool IsWhole)
+{
+    /// <summary>Returns true for a <c>.razor</c> file and false for a <c>.cshtml</c> file.</summary>
+    public static bool IsComponent(string path) => path.EndsWith(".razor", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Returns the values of all directives with this name, in source order.</summary>
+    public IEnumerable<string> GetDirectives(string name) => Pieces.Where(p => p.Directive == name).Select(p => p.Text);
+}
