@@ -254,7 +254,7 @@ internal sealed class CodeReading
         from reading in _readings.Values
         where reading.RunsInServer
         from package in reading.File.Packages
-        from library in LibraryTable.Rows
+        from library in reading.Models.Libraries
         where library.Vendor is { Types: [] } && library.Packages.Contains(package.Id, StringComparer.OrdinalIgnoreCase)
         select new Gap(
             _root.At(reading.File.Path),

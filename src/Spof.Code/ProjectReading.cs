@@ -3,6 +3,7 @@ using Spof.Code.Mapping;
 using Spof.Code.Projects;
 using Spof.Code.References;
 using Spof.Code.Sources;
+using Spof.Libraries;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Facts;
 using SpofAnalyzers.Rules;
@@ -23,6 +24,9 @@ internal sealed class ProjectReading(ProjectFile file)
     public ProjectAnalyzerConfig? AnalyzerConfig { get; set; }
 
     public ProjectCatalogues Catalogues { get; set; } = ProjectCatalogues.None;
+
+    /// <summary>The library models that apply to the project. They include those of its catalogs after its facts are extracted.</summary>
+    public LibraryModels Models { get; private set; } = LibraryModels.BuiltIn;
 
     public CSharpCompilation? Compilation { get; set; }
 
@@ -103,6 +107,7 @@ internal sealed class ProjectReading(ProjectFile file)
 
         var options = OptionsOf(defaults with { ApplicationKind = FactMap.ApplicationKindOf(File.Kind, RunsInServer) });
         InternalDomains = options.Hosts.OwnDomains;
+        Models = options.Models;
         var ignored = options
             .IgnoredEnvironments.Where(e => !e.Equals(environment, StringComparison.OrdinalIgnoreCase))
             .ToArray();

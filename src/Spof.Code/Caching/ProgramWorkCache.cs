@@ -72,6 +72,7 @@ internal static class ProgramWorkCache
         [
             InputFingerprint.ToolVersion(),
             $"{source.Name} {source.Kind} {source.MayUseDapr} {source.Own.Length}",
+            .. source.Models.Custom.Select(library => library.Definition),
             .. source.Trees.Select(
                 (tree, i) =>
                     i > 0 && tree.Options == source.Trees[i - 1].Options

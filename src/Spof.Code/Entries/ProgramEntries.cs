@@ -33,7 +33,7 @@ internal static class ProgramEntries
     )
     {
         var (trees, dependencies) = (source.Trees, source.Dependencies);
-        var code = new ProgramCode(trees, dependencies, cancellationToken);
+        var code = new ProgramCode(trees, dependencies, cancellationToken) { Models = source.Models };
         var dapr = source.MayUseDapr || DaprCalls.MayAskSidecar(dependencies) ? new DaprCalls(code, source.Name) : null;
         ImmutableArray<string> sidecarClients = dapr is null ? [] : [.. dependencies.Where(dapr.StandsFor).Select(d => d.Id)];
         if (dapr is not null)
@@ -42,7 +42,10 @@ internal static class ProgramEntries
                 trees,
                 [.. dependencies.Where(d => !sidecarClients.Contains(d.Id)), .. dapr.Called],
                 cancellationToken
-            );
+            )
+            {
+                Models = source.Models,
+            };
         }
 
         // A worker or console program that starts no server answers none of the routes that the projects it references declare.

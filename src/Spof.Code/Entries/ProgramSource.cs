@@ -1,3 +1,4 @@
+using Spof.Libraries;
 using SpofAnalyzers.Entries;
 
 namespace Spof.Code.Entries;
@@ -9,13 +10,15 @@ namespace Spof.Code.Entries;
 /// <param name="Own">The files of the project that is the program.</param>
 /// <param name="Trees">The files of all projects that run in its process.</param>
 /// <param name="Dependencies">What those projects may ask, and how.</param>
+/// <param name="Models">The library models of those projects.</param>
 internal sealed record ProgramSource(
     string Name,
     ProjectKind Kind,
     bool MayUseDapr,
     ImmutableArray<SyntaxTree> Own,
     SyntaxTree[] Trees,
-    CalledDependency[] Dependencies
+    CalledDependency[] Dependencies,
+    LibraryModels Models
 )
 {
     /// <param name="parts">The program, and then the projects that it references.</param>
@@ -26,6 +29,7 @@ internal sealed record ProgramSource(
             parts.Any(DaprCalls.MayBeIn),
             parts[0].Sources.All,
             [.. parts.SelectMany(p => p.Sources.All).Distinct()],
-            [.. parts.SelectMany(CalledDependencies.In)]
+            [.. parts.SelectMany(CalledDependencies.In)],
+            LibraryModels.BuiltIn.With(parts.SelectMany(p => p.Models.Custom))
         );
 }

@@ -51,7 +51,7 @@ internal static class ResilienceMap
             ?? (connection.Address.Text is { } text ? EndpointParser.Parse(text, connection.Server.Text).CommandSeconds : null);
         return new Resilience
         {
-            HasRetry = connection.Options.Contains(ClientApis.RetryOnFailure) ? true : null,
+            HasRetry = connection.Options.Contains(ClientOptions.RetryOnFailure) ? true : null,
             HasTimeout = seconds is null ? null : true,
             HasCircuitBreaker = connection.Server.IsRelational ? false : null, // Neither the drivers nor the strategies of EF Core have one.
             Retries = connection.Limits.Retries,

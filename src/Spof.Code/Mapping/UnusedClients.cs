@@ -37,7 +37,7 @@ internal static class UnusedClients
                 [
                     .. reading.Facts.Connections.Select(c =>
                         c.Use == ClientUse.NotHere
-                        && others.Value.Any(o => ConnectionUses.Mention(c.TypeNames, o.Sources.All, cancellationToken))
+                        && others.Value.Any(o => ConnectionUses.Mention(c.TypeNames, o.Sources.All, c.Models, cancellationToken))
                             ? c with
                             {
                                 Use = ClientUse.Used,

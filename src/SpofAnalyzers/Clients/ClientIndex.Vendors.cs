@@ -8,7 +8,7 @@ internal sealed partial class ClientIndex
 {
     private void CallVendors()
     {
-        foreach (var library in LibraryTable.Rows)
+        foreach (var library in _context.Options.Models.Libraries)
         {
             if (library.Vendor is not { Types.Length: > 0 } vendor)
             {
@@ -56,9 +56,9 @@ internal sealed partial class ClientIndex
     /// <summary>True where an integration of Aspire makes all its clients: that connection says where they call.</summary>
     private bool IsLeftToIntegration(Library library)
     {
-        var integrations = LibraryTable
-            .Rows.Where(row => row.Namespaces.Contains(library.Namespaces[0]))
-            .SelectMany(ClientApi.Read)
+        var integrations = _context
+            .Options.Models.Libraries.Where(row => row.Namespaces.Contains(library.Namespaces[0]))
+            .SelectMany(row => row.Apis)
             .Where(api => api.IsNamed)
             .ToArray();
         return integrations.Length > 0

@@ -31,6 +31,9 @@ internal sealed record FactOptions
 
     public HostContext Hosts { get; init; } = HostContext.Empty;
 
+    /// <summary>The built-in library models and those of the project's catalog files.</summary>
+    public LibraryModels Models { get; init; } = LibraryModels.BuiltIn;
+
     public ApplicationKind ApplicationKind { get; init; } = ApplicationKind.Server;
 
     /// <summary>True for a library that is judged as a part of a server whose own set-up is out of sight.</summary>

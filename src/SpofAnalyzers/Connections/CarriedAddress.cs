@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>The address of a client in <see cref="LibraryTable"/>, followed through the settings objects that carry it.</summary>
+/// <summary>The address of a client in <see cref="LibraryModels"/>, followed through the settings objects that carry it.</summary>
 internal sealed class CarriedAddress(ClientApi api, FactContext context, CancellationToken cancellationToken)
 {
     /// <summary>Settings in settings in settings; no library nests deeper.</summary>
@@ -19,13 +19,12 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
             .FirstOrDefault(a => a is not null);
 
     /// <summary>True for settings whose creation is a connection of its own.</summary>
-    public static bool IsSettings(ITypeSymbol type) =>
-        type is INamedTypeSymbol { InstanceConstructors: [var constructor, ..] }
-        && ClientApis.Connection(constructor) is not null;
+    public static bool IsSettings(ITypeSymbol type, LibraryModels models) =>
+        type is INamedTypeSymbol { InstanceConstructors: [var constructor, ..] } && models.Connection(constructor) is not null;
 
     private AddressFact? OfArguments(IReadOnlyCollection<IArgumentOperation> arguments, int depth)
     {
-        foreach (var carrier in api.Carriers)
+        foreach (var carrier in api.Address.Parameters)
         {
             if (
                 arguments.FirstOrDefault(a => a.Parameter?.Name == carrier) is { } argument
@@ -119,7 +118,7 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
     private AddressFact? OfSettings(IOperation value, bool isOwn)
     {
         var settings = ObjectSettings.SettingsOfObject(value);
-        if (!isOwn && settings.Origin is IObjectCreationOperation { Type: { } type } && IsSettings(type))
+        if (!isOwn && settings.Origin is IObjectCreationOperation { Type: { } type } && IsSettings(type, context.Options.Models))
         {
             return null;
         }
@@ -129,32 +128,21 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
 
     private AddressFact? OfSettings(ObjectSettings settings)
     {
-        foreach (var carrier in api.Carriers)
-        {
-            var set = carrier[0] switch
-            {
-                '=' => settings[carrier.Substring(1)] ?? Changed(settings.Origin, carrier.Substring(1)),
-                '[' => Entry(settings.Origin, carrier.Trim('[', ']')),
-                _ => null,
-            };
-            if (set is not null && Follow(set, MaxDepth - 1) is { } address)
-            {
-                return address;
-            }
-        }
-
-        return null;
+        var entries = api.Address.Keys.Select(key => Entry(settings.Origin, key));
+        var properties = api.Address.Properties.Select(name => settings[name] ?? Changed(settings.Origin, name));
+        return entries
+            .Concat(properties)
+            .OfType<IOperation>()
+            .Select(value => Follow(value, MaxDepth - 1))
+            .FirstOrDefault(address => address is not null);
     }
 
     /// <summary>The property of an options class that is bound to a section of the configuration.</summary>
     private AddressFact? OfOptions(IOperation value)
     {
-        foreach (var carrier in api.Carriers)
+        foreach (var property in api.Address.Properties)
         {
-            if (
-                carrier[0] == '='
-                && ValueFlow.ResolveOption(value, carrier.Substring(1), context, cancellationToken) is { } address
-            )
+            if (ValueFlow.ResolveOption(value, property, context, cancellationToken) is { } address)
             {
                 return address;
             }
@@ -175,8 +163,8 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
                 call.Arguments.Argument("key") is { } key ? ValueFlow.GetText(key, context, cancellationToken) : "",
             }
             where !section.Contains(null)
-            from carrier in api.Carriers.Where(c => c[0] == '=')
-            select string.Join(":", section.Where(s => s != "").Append(carrier.Substring(1)))
+            from property in api.Address.Properties
+            select string.Join(":", section.Where(s => s != "").Append(property))
         ).ToList();
         return (keys.Find(k => context.Configuration.Lookup(k).Any()) ?? keys.LastOrDefault()) is { } meant
             ? new()

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Connections of the clients in <see cref="LibraryTable"/>: which of a client and its settings is the connection, and what it is told.</summary>
+/// <summary>Connections of the clients in <see cref="LibraryModels"/>: which of a client and its settings is the connection, and what it is told.</summary>
 internal static class ClientConnections
 {
     /// <summary>Null when the address is given to an object whose creation is a connection of its own.</summary>
@@ -46,10 +46,10 @@ internal static class ClientConnections
         }
 
         // A settings object without an address is passed to, or filled by, something that has one; another client is a connection of its own.
-        var isTold = given.Exists(g => Array.IndexOf(api.Carriers, g.Parameter?.Name) >= 0);
+        var isTold = given.Exists(g => Array.IndexOf(api.Address.Parameters, g.Parameter?.Name) >= 0);
         var isElsewhere =
             api.IsToldLater
-            || (api.Form == ApiForm.New && Array.TrueForAll(api.Carriers, c => c[0] == '='))
+            || (api.Form == ApiForm.New && api.Address.IsInPropertiesOnly)
             || (given.Count > 0 && (!isTold || given.Exists(g => IsMadeElsewhere(g, context, cancellationToken))));
         return isElsewhere ? null : new(api, NotTold(api, operation.Syntax.GetLocation()), [], operation);
     }
@@ -74,6 +74,6 @@ internal static class ClientConnections
     /// <summary>True for settings of a kind that the compilation creates: the connection is where it does.</summary>
     private static bool IsMadeElsewhere(IArgumentOperation argument, FactContext context, CancellationToken cancellationToken) =>
         argument.Value.Core().Type is { } type
-        && CarriedAddress.IsSettings(type)
+        && CarriedAddress.IsSettings(type, context.Options.Models)
         && context.Compilation.SyntaxTrees.Any(t => TreeNames.NamesInFile(t, cancellationToken).Creations(type.Name).Count > 0);
 }

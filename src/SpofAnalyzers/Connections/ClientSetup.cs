@@ -9,15 +9,22 @@ internal sealed class ClientSetup
     /// <param name="api">The member that makes the connection.</param>
     /// <param name="call">Where it is called.</param>
     /// <param name="contextType">Simple name of the context that it is for; null for none.</param>
+    /// <param name="models">The library models of the project.</param>
     /// <param name="cancellationToken">Stops the search.</param>
-    public ClientSetup(ClientApi api, SyntaxNode call, string? contextType, CancellationToken cancellationToken)
+    public ClientSetup(
+        ClientApi api,
+        SyntaxNode call,
+        string? contextType,
+        LibraryModels models,
+        CancellationToken cancellationToken
+    )
     {
         _contextType = contextType;
         _calls =
         [
             (api, call),
-            .. from method in contextType is null ? [] : ClientApis.Enriching
-            where method.Value.Server == api.Server
+            .. from method in models.Enriching
+            where contextType is not null && method.Value.Server == api.Server
             from enriching in TreeNames.NamesInFile(call.SyntaxTree, cancellationToken).Calls(method.Key)
             where
                 enriching.Expression is MemberAccessExpressionSyntax { Name: GenericNameSyntax name }
@@ -33,7 +40,7 @@ internal sealed class ClientSetup
                 c.Api.Options.Where(o =>
                     o switch
                     {
-                        ClientApis.RetryOnFailure => !NamedSettings.IsSwitchedOn(c.Call, "DisableRetry"),
+                        ClientOptions.RetryOnFailure => !NamedSettings.IsSwitchedOn(c.Call, "DisableRetry"),
                         _ => c == _calls[0],
                     }
                 )

@@ -8,6 +8,9 @@ internal sealed record ConnectionFact
     /// <summary>The library that connects.</summary>
     public Library? Library { get; init; }
 
+    /// <summary>The library models of the project that creates the connection.</summary>
+    public required LibraryModels Models { get; init; }
+
     /// <summary>Context type, data source, multiplexer, or the type that opens it.</summary>
     public required string Name { get; init; }
 

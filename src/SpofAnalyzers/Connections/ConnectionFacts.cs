@@ -20,7 +20,7 @@ internal static class ConnectionFacts
         var byName = NameMatch.MatchInContext(context, cancellationToken) is { } match
             ? new NamedConnections(match, uses, context, cancellationToken)
             : null;
-        foreach (var node in trees.SelectMany(t => Candidates(t, cancellationToken)))
+        foreach (var node in trees.SelectMany(t => Candidates(t, context.Options.Models, cancellationToken)))
         {
             cancellationToken.ThrowIfCancellationRequested();
             var operation = context.Model(node.SyntaxTree).GetOperation(node, cancellationToken);
@@ -48,7 +48,7 @@ internal static class ConnectionFacts
             }
         }
 
-        foreach (var (node, path) in paths.Into(tree => Candidates(tree, cancellationToken)))
+        foreach (var (node, path) in paths.Into(tree => Candidates(tree, context.Options.Models, cancellationToken)))
         {
             var through = context.Through(path.Arguments);
             if (
@@ -96,22 +96,22 @@ internal static class ConnectionFacts
     }
 
     /// <summary>Calls and creations that by their name may make a connection, in the order in which they stand.</summary>
-    private static IEnumerable<SyntaxNode> Candidates(SyntaxTree tree, CancellationToken cancellationToken)
+    private static IEnumerable<SyntaxNode> Candidates(SyntaxTree tree, LibraryModels models, CancellationToken cancellationToken)
     {
         var names = TreeNames.NamesInFile(tree, cancellationToken);
-        return ClientApis
+        return models
             .ConnectingMethods.SelectMany(n => names.Calls(n))
-            .Where(c => MayConnect(c, cancellationToken))
+            .Where(c => MayConnect(c, models, cancellationToken))
             .Cast<SyntaxNode>()
-            .Concat(ClientApis.ConnectingTypes.SelectMany(n => names.Creations(n)))
-            .Concat(names.Creations("").Where(MayConnect))
+            .Concat(models.ConnectingTypes.SelectMany(n => names.Creations(n)))
+            .Concat(names.Creations("").Where(c => MayConnect(c, models)))
             .OrderBy(n => n.SpanStart);
     }
 
     /// <summary>Common names (<c>Create</c>, <c>Connect</c>) only count on the type that they belong to, or where <c>using static</c> may mean it.</summary>
-    private static bool MayConnect(InvocationExpressionSyntax call, CancellationToken cancellationToken)
+    private static bool MayConnect(InvocationExpressionSyntax call, LibraryModels models, CancellationToken cancellationToken)
     {
-        foreach (var api in ClientApis.MethodsNamed(TreeNames.NameOf(call)!))
+        foreach (var api in models.MethodsNamed(TreeNames.NameOf(call)!))
         {
             var isMeant =
                 api.Form != ApiForm.Static
@@ -138,13 +138,12 @@ internal static class ConnectionFacts
     }
 
     /// <summary>A <c>new(…)</c> whose type only binding tells: looked at when it is given a text or sets a host.</summary>
-    private static bool MayConnect(BaseObjectCreationExpressionSyntax creation) =>
+    private static bool MayConnect(BaseObjectCreationExpressionSyntax creation, LibraryModels models) =>
         creation.ArgumentList?.Arguments.Count is 1 or 2
         || creation
             .Initializer?.Expressions.OfType<AssignmentExpressionSyntax>()
-            .Any(a =>
-                a.Left is IdentifierNameSyntax property && ClientApis.AddressProperties.Contains(property.Identifier.ValueText)
-            ) == true;
+            .Any(a => a.Left is IdentifierNameSyntax property && models.AddressProperties.Contains(property.Identifier.ValueText))
+            == true;
 
     /// <summary>
     /// The connection that a call or creation makes, or null when it makes none. It says that requests need it and leaves the rest open: that
@@ -161,17 +160,34 @@ internal static class ConnectionFacts
             IObjectCreationOperation { Constructor: { } constructor } creation => (constructor, creation.Arguments),
             _ => default,
         };
-        if (method is null || ClientApis.Connection(method) is not { } api)
+        if (method is null || context.Options.Models.Connection(method) is not { } api)
         {
             return null;
         }
 
-        return api.IsCarried ? ClientConnections.Made(operation, arguments, api, context, cancellationToken)
-            : api.IsNamed ? OfName((IInvocationOperation)operation, api, context, cancellationToken)
-            : api.Server == Server.Redis ? RedisConnections.Made((IInvocationOperation)operation, api, context, cancellationToken)
-            : api.Server == Server.RabbitMq
-                ? RabbitConnections.Made((IObjectCreationOperation)operation, api, context, cancellationToken)
-            : OfText(operation, arguments, api, context, cancellationToken);
+        return api.Address.Form switch
+        {
+            AddressKind.ConnectionName or AddressKind.ServiceName => OfName(
+                (IInvocationOperation)operation,
+                api,
+                context,
+                cancellationToken
+            ),
+            AddressKind.RedisConfiguration => RedisConnections.Made(
+                (IInvocationOperation)operation,
+                api,
+                context,
+                cancellationToken
+            ),
+            AddressKind.RabbitMqFactory => RabbitConnections.Made(
+                (IObjectCreationOperation)operation,
+                api,
+                context,
+                cancellationToken
+            ),
+            _ when api.IsCarried => ClientConnections.Made(operation, arguments, api, context, cancellationToken),
+            _ => OfText(operation, arguments, api, context, cancellationToken),
+        };
     }
 
     private static MadeConnection? OfText(
@@ -187,7 +203,7 @@ internal static class ConnectionFacts
             var isText =
                 (
                     argument.Parameter?.Type.SpecialType == SpecialType.System_String
-                    && api.Carriers.Contains(argument.Parameter.Name)
+                    && api.Address.Parameters.Contains(argument.Parameter.Name)
                 ) || argument.Parameter?.Type.Name is "NpgsqlConnectionStringBuilder" or "Uri";
             if (
                 isText
@@ -213,7 +229,9 @@ internal static class ConnectionFacts
         CancellationToken cancellationToken
     )
     {
-        var argument = call.Arguments.FirstOrDefault(a => a.Parameter?.Name == "name" || a.Parameter?.Name == api.Carriers[0]);
+        var argument = call.Arguments.FirstOrDefault(a =>
+            a.Parameter?.Name == "name" || a.Parameter?.Name == api.Address.Parameters[0]
+        );
         if (argument is null)
         {
             return null;
@@ -263,7 +281,7 @@ internal static class ConnectionFacts
         var (api, address, found, operation) = made;
         var contextType = ConnectionNames.ContextType(operation, context)
             ?? (path is null ? null : ConnectionNames.ContextType(path.Call, context));
-        var setup = new ClientSetup(api, operation.Syntax, contextType?.Name, cancellationToken);
+        var setup = new ClientSetup(api, operation.Syntax, contextType?.Name, context.Options.Models, cancellationToken);
         string[] options = [.. setup.Options, .. found, .. ConnectionSettings.Around(operation, context)];
         var phase = uses is not null
             ? ConnectionPhase.PhaseOfConnection(operation, contextType, options, context, cancellationToken)
@@ -273,6 +291,7 @@ internal static class ConnectionFacts
         {
             Server = api.Server,
             Library = api.Library,
+            Models = context.Options.Models,
             Name = contextType?.Name ?? ConnectionNames.NameOfConnection(operation, api.Server, address),
             Address = address,
             Location = (path?.Call ?? operation).NameLocation(),

@@ -25,7 +25,7 @@ internal sealed class ConnectionFailure
     {
         if (contextType is not null)
         {
-            return ToleratesLoss(LibraryTable.CallsOfContext(contextType.Name), context, cancellationToken);
+            return ToleratesLoss(context.Options.Models.CallsOfContext(contextType.Name), context, cancellationToken);
         }
 
         var opening = ConnectionPhase.Opening(operation);
@@ -58,7 +58,7 @@ internal sealed class ConnectionFailure
     }
 
     private bool? Ask(ServerCalls calls, CancellationToken cancellationToken) =>
-        _known.GetOrAdd(calls.Receivers[0], _ => Find(calls, cancellationToken));
+        _known.GetOrAdd(string.Join(" ", [.. calls.Receivers, .. calls.Names]), _ => Find(calls, cancellationToken));
 
     private bool? Find(ServerCalls calls, CancellationToken cancellationToken)
     {

@@ -29,7 +29,7 @@ internal sealed record ConnectionLimits(int? Retries, double? Seconds, IReadOnly
     {
         var server = api.Server;
         int? retries =
-            !options.Contains(ClientApis.RetryOnFailure) ? null
+            !options.Contains(ClientOptions.RetryOnFailure) ? null
             : server.Driver?.UnlistedLoss is null ? DefaultRetries
             : 0;
         double? seconds = null;

@@ -47,7 +47,7 @@ internal static class ConnectionPhase
 
         var phase = CodePhase.PhaseOfOperation(opening, context, cancellationToken);
         var isMultiplexer = opening is IInvocationOperation { TargetMethod.ContainingType.Name: "ConnectionMultiplexer" };
-        if (isMultiplexer && options.Contains(ClientApis.ConnectsLater))
+        if (isMultiplexer && options.Contains(ClientOptions.ConnectsLater))
         {
             return UsePhase.Request; // Connect returns without a connection, so that the start does not need one.
         }

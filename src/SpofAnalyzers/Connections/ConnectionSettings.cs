@@ -43,7 +43,7 @@ internal static class ConnectionSettings
 
         if (TakesNoRoleInText(operation, context))
         {
-            yield return ClientApis.RoleInCode;
+            yield return ClientOptions.RoleInCode;
         }
 
         if (IsBuiltForSeveralHosts(operation))
@@ -92,7 +92,7 @@ internal static class ConnectionSettings
     private static string? OptionOf(string method) =>
         method switch
         {
-            "EnableRetryOnFailure" => ClientApis.RetryOnFailure,
+            "EnableRetryOnFailure" => ClientOptions.RetryOnFailure,
             "ExecutionStrategy" => "executionStrategy",
             _ => null,
         };

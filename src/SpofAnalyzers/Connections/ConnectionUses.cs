@@ -39,7 +39,7 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
             .SelectMany(c => c.SyntaxTrees);
         var mentions = context
             .Compilation.SyntaxTrees.Concat(libraries)
-            .SelectMany(t => Mentions(types, t, cancellationToken))
+            .SelectMany(t => Mentions(types, t, context.Options.Models, cancellationToken))
             .ToArray();
         return mentions.Length > 0
             && Array.TrueForAll(mentions, m =>
@@ -64,7 +64,7 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
             : fact;
 
     private ConnectionFact With(ConnectionFact fact, IReadOnlyCollection<string>? types) =>
-        types is null || Mention(types, context.Compilation.SyntaxTrees, cancellationToken)
+        types is null || Mention(types, context.Compilation.SyntaxTrees, context.Options.Models, cancellationToken)
             ? fact
             : fact with
             {
@@ -76,14 +76,17 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
     public static bool Mention(
         IReadOnlyCollection<string> types,
         IEnumerable<SyntaxTree> trees,
+        LibraryModels models,
         CancellationToken cancellationToken
-    ) => types.Count > 0 && trees.Any(tree => Mentions(types, tree, cancellationToken).Any());
+    ) => types.Count > 0 && trees.Any(tree => Mentions(types, tree, models, cancellationToken).Any());
 
     private static IEnumerable<SimpleNameSyntax> Mentions(
         IReadOnlyCollection<string> types,
         SyntaxTree tree,
+        LibraryModels models,
         CancellationToken cancellationToken
-    ) => types.SelectMany(type => NameMentions.MentionsOfName(type, tree, cancellationToken)).Where(m => !IsOwn(m, types));
+    ) =>
+        types.SelectMany(type => NameMentions.MentionsOfName(type, tree, cancellationToken)).Where(m => !IsOwn(m, types, models));
 
     /// <summary>True for methods of the container that take a service: <c>AddSingleton</c>, <c>TryAddKeyedScoped</c>, <c>ServiceDescriptor.Transient</c>.</summary>
     public static bool Registers(string method) =>
@@ -108,9 +111,9 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
     }
 
     /// <summary>What a method of the library registers; null where that is not known.</summary>
-    private static IReadOnlyCollection<string>? Registered(string method, Func<string?> service) =>
+    private IReadOnlyCollection<string>? Registered(string method, Func<string?> service) =>
         method.StartsWith("Add", StringComparison.Ordinal)
-        && Array.Find(ClientApis.MethodsNamed(method), a =>
+        && Array.Find(context.Options.Models.MethodsNamed(method), a =>
             a.IsConnection && (a.TypeArgument is null || a.TypeArgument == service())
         )
             is { Library: { Services.Length: > 0 } library }
@@ -123,12 +126,12 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
         return holders.IsUsed(operation) ? null : WithThoseBehind(holders.Types);
     }
 
-    private static IReadOnlyCollection<string> WithThoseBehind(IReadOnlyCollection<string> types) =>
+    private IReadOnlyCollection<string> WithThoseBehind(IReadOnlyCollection<string> types) =>
         [
             .. types
                 .Concat(
-                    LibraryTable
-                        .Rows.Where(l => l.Services is [var service, ..] && types.Contains(service))
+                    context
+                        .Options.Models.Libraries.Where(l => l.Services is [var service, ..] && types.Contains(service))
                         .SelectMany(l => l.Askers)
                 )
                 .Distinct(),
@@ -148,15 +151,15 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
     /// Inside the declaration of one of the types, or where one is registered, made or described to the tools of EF Core. Registered as another
     /// service it can be had by a name that is not among them.
     /// </summary>
-    private static bool IsOwn(SimpleNameSyntax mention, IReadOnlyCollection<string> types) =>
+    private static bool IsOwn(SimpleNameSyntax mention, IReadOnlyCollection<string> types, LibraryModels models) =>
         mention.Parent switch
         {
             TypeArgumentListSyntax { Parent: GenericNameSyntax { Identifier.ValueText: var generic } } arguments
-                when DescribesContext(generic)
+                when DescribesContext(generic, models)
                     || (Registers(generic) && arguments.Arguments.All(a => types.Contains(TreeNames.NameOf(a)))) => true,
             TypeOfExpressionSyntax { Parent: AttributeArgumentSyntax } => true,
             MemberAccessExpressionSyntax { Name.Identifier.ValueText: var method } access
-                when access.Expression == mention && ClientApis.ConnectingMethods.Contains(method) => true,
+                when access.Expression == mention && models.ConnectingMethods.Contains(method) => true,
 
             // Another client is a connection of its own, another context is the same one.
             ObjectCreationExpressionSyntax creation
@@ -165,12 +168,12 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
             _ => mention.Ancestors().OfType<BaseTypeDeclarationSyntax>().Any(d => types.Contains(d.Identifier.ValueText)),
         };
 
-    private static bool DescribesContext(string generic) =>
+    private static bool DescribesContext(string generic, LibraryModels models) =>
         generic
             is "IDesignTimeDbContextFactory"
                 or "AddDbContext"
                 or "AddDbContextPool"
                 or "AddDbContextFactory"
                 or "AddPooledDbContextFactory"
-        || ClientApis.ConnectingMethods.Contains(generic);
+        || models.ConnectingMethods.Contains(generic);
 }

@@ -30,7 +30,7 @@ internal static class EndpointSinks
             IInvocationOperation call => OfCall(
                 call,
                 call.TargetMethod,
-                ClientApis.MethodsNamed(call.TargetMethod.Name),
+                context.Options.Models.MethodsNamed(call.TargetMethod.Name),
                 call.Arguments,
                 context,
                 cancellationToken
@@ -38,7 +38,7 @@ internal static class EndpointSinks
             IObjectCreationOperation { Constructor: { } constructor } creation => OfCall(
                 creation,
                 constructor,
-                ClientApis.ConstructorsOf(constructor.ContainingType.Name),
+                context.Options.Models.ConstructorsOf(constructor.ContainingType.Name),
                 creation.Arguments,
                 context,
                 cancellationToken
@@ -64,7 +64,9 @@ internal static class EndpointSinks
         foreach (var tree in trees)
         {
             foreach (
-                var node in Candidates(tree, cancellationToken).OrderBy(n => n.SpanStart).ThenByDescending(n => n.Span.Length)
+                var node in Candidates(tree, context.Options.Models, cancellationToken)
+                    .OrderBy(n => n.SpanStart)
+                    .ThenByDescending(n => n.Span.Length)
             )
             {
                 if (
@@ -80,14 +82,18 @@ internal static class EndpointSinks
         return sinks;
     }
 
-    private static IEnumerable<ExpressionSyntax> Candidates(SyntaxTree tree, CancellationToken cancellationToken)
+    private static IEnumerable<ExpressionSyntax> Candidates(
+        SyntaxTree tree,
+        LibraryModels models,
+        CancellationToken cancellationToken
+    )
     {
         var names = TreeNames.NamesInFile(tree, cancellationToken);
-        return ClientApis
+        return models
             .MethodNames.SelectMany(names.Calls)
-            .Concat<ExpressionSyntax>(ClientApis.TypeNames.SelectMany(names.Creations))
+            .Concat<ExpressionSyntax>(models.TypeNames.SelectMany(names.Creations))
             .Concat(names.Creations(""))
-            .Concat(ClientApis.PropertyNames.SelectMany(names.Assignments));
+            .Concat(models.PropertyNames.SelectMany(names.Assignments));
     }
 
     private static EndpointSink? OfCall(
@@ -113,7 +119,7 @@ internal static class EndpointSinks
     /// <summary>What the member is told by a parameter; a property of settings names a setting, and the name of a connection string no host.</summary>
     private static IOperation? Value(ClientApi api, ImmutableArray<IArgumentOperation> arguments)
     {
-        foreach (var carrier in api.IsNamed || api.Server == Server.FileShare ? [] : api.Carriers)
+        foreach (var carrier in api.IsNamed || api.Server == Server.FileShare ? [] : api.Address.Parameters)
         {
             if (arguments.Argument(carrier) is { } value)
             {
@@ -131,7 +137,7 @@ internal static class EndpointSinks
         CancellationToken cancellationToken
     )
     {
-        foreach (var api in ClientApis.PropertiesNamed(property.Name))
+        foreach (var api in context.Options.Models.PropertiesNamed(property.Name))
         {
             if (api.Means(property))
             {

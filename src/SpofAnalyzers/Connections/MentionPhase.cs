@@ -17,7 +17,7 @@ internal static class MentionPhase
         var names =
             contextType is not null ? [contextType.Name]
             : (operation as IInvocationOperation)?.TargetMethod is { } method
-                ? ClientApis.Connection(method)?.Library.UsedThrough ?? []
+                ? context.Options.Models.Connection(method)?.Library.UsedThrough ?? []
             : [];
         if (names.Length == 0 || context.Compilation.Options.OutputKind == OutputKind.DynamicallyLinkedLibrary)
         {

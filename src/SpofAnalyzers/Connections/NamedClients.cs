@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>The address that the clients in <see cref="LibraryTable"/> are given where their calls are not bound.</summary>
+/// <summary>The address that the clients in <see cref="LibraryModels"/> are given where their calls are not bound.</summary>
 internal sealed class NamedClients(NameMatch match, FactContext context, CancellationToken cancellationToken)
 {
     /// <summary>Null for settings without an address, and for a client that is given settings which are a connection of their own.</summary>
@@ -11,13 +11,13 @@ internal sealed class NamedClients(NameMatch match, FactContext context, Cancell
             return AmazonServices.Written(creation, api, Resolve);
         }
 
-        var properties = api.Carriers.Where(c => c[0] == '=').Select(c => c.Substring(1)).ToArray();
+        var properties = api.Address.Properties;
         if (NamedSettings.Assigned(creation, properties) is { } set)
         {
             return Resolve(set);
         }
 
-        if (properties.Length == api.Carriers.Length)
+        if (api.Address.IsInPropertiesOnly)
         {
             return null;
         }
@@ -81,7 +81,7 @@ internal sealed class NamedClients(NameMatch match, FactContext context, Cancell
     private ExpressionSyntax? Given(ArgumentListSyntax? arguments, ClientApi api)
     {
         var named = arguments?.Arguments.FirstOrDefault(a =>
-            a.NameColon is { } name && api.Carriers.Contains(name.Name.Identifier.ValueText)
+            a.NameColon is { } name && api.Address.Parameters.Contains(name.Name.Identifier.ValueText)
         );
         return named is not null ? named.Expression
             : arguments?.Arguments.FirstOrDefault() is { NameColon: null, Expression: var first } && match.MayBeText(first)
@@ -91,9 +91,9 @@ internal sealed class NamedClients(NameMatch match, FactContext context, Cancell
 
     /// <summary>True when the file creates other settings of the technology, which then have the address.</summary>
     private bool IsSettingsMade(ClientApi api, SyntaxNode place) =>
-        ClientApis.ConnectingTypes.Any(t =>
+        context.Options.Models.ConnectingTypes.Any(t =>
             t != api.Name
-            && Array.Exists(ClientApis.ConstructorsOf(t), a => a.Library == api.Library)
+            && Array.Exists(context.Options.Models.ConstructorsOf(t), a => a.Library == api.Library)
             && TreeNames
                 .NamesInFile(place.SyntaxTree, cancellationToken)
                 .Creations(t)

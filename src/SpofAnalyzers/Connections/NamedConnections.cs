@@ -24,11 +24,12 @@ internal sealed class NamedConnections(
         }
 
         var contextType = ContextOf(operation, node);
-        var setup = new ClientSetup(api, node, contextType, cancellationToken);
+        var setup = new ClientSetup(api, node, contextType, context.Options.Models, cancellationToken);
         var fact = new ConnectionFact
         {
             Server = api.Server,
             Library = api.Library,
+            Models = context.Options.Models,
             Name = contextType ?? ConnectionNames.NameOfConnection(operation, api.Server, address),
             Address = address,
             Location = operation.NameLocation(),
@@ -61,11 +62,11 @@ internal sealed class NamedConnections(
                 || (
                     TreeNames.TypeOf(creation) is { } type
                     && TreeNames.NameOf(type) is { } name
-                    && ClientApis
-                        .ConnectingMethods.SelectMany(ClientApis.MethodsNamed)
+                    && context
+                        .Options.Models.ConnectingMethods.SelectMany(context.Options.Models.MethodsNamed)
                         .Any(a => a.Receivers.Contains(name) && match.Names(a.Library.Packages, a.Library.Namespaces, node))
                 )
-            : LibraryTable.Rows.Any(l =>
+            : context.Options.Models.Libraries.Any(l =>
                 l.Calls is { } calls
                 && calls.Names.Contains(TreeNames.NameOf((InvocationExpressionSyntax)node))
                 && match.Names(l.Packages, l.Namespaces, node)
@@ -89,7 +90,7 @@ internal sealed class NamedConnections(
             return null;
         }
 
-        foreach (var api in ClientApis.ConstructorsOf(name))
+        foreach (var api in context.Options.Models.ConstructorsOf(name))
         {
             if (api.IsConnection && match.IsType(type, api.Owners))
             {
@@ -107,7 +108,7 @@ internal sealed class NamedConnections(
             return _clients.Created(creation, api);
         }
 
-        if (api.Server == Server.RabbitMq)
+        if (api.Address.Form == AddressKind.RabbitMqFactory)
         {
             return NamedSettings.Assigned(creation, "Uri", "HostName") is { } host
                 ? Resolve(host)
@@ -123,7 +124,7 @@ internal sealed class NamedConnections(
 
     private (ClientApi Api, AddressFact Address)? Called(InvocationExpressionSyntax call)
     {
-        foreach (var api in ClientApis.MethodsNamed(TreeNames.NameOf(call) ?? ""))
+        foreach (var api in context.Options.Models.MethodsNamed(TreeNames.NameOf(call) ?? ""))
         {
             if (api.IsConnection && IsMeant(call, api) && Address(call, api) is { } address)
             {
@@ -166,7 +167,7 @@ internal sealed class NamedConnections(
             return _clients.Called(call, api);
         }
 
-        var first = NameMatch.Argument(call.ArgumentList, api.IsNamed ? api.Carriers[0] : "connectionString");
+        var first = NameMatch.Argument(call.ArgumentList, api.IsNamed ? api.Address.Parameters[0] : "connectionString");
         if (first is null || !match.MayBeText(first))
         {
             return api.Server == Server.Redis && NamedSettings.Assigned(call.ArgumentList, "Configuration") is { } configuration

@@ -51,7 +51,7 @@ internal static class RabbitConnections
             return null;
         }
 
-        options.Add(ClientApis.HostList);
+        options.Add(ClientOptions.HostList);
         return ValueFlow.ResolveAddress(list, context, cancellationToken);
     }
 }

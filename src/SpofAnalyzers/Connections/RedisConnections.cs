@@ -12,7 +12,7 @@ internal static class RedisConnections
     {
         if (api.Name == "ConnectGroupAsync")
         {
-            return new(api, OfGroup(call, context, cancellationToken), [ClientApis.HostList], call);
+            return new(api, OfGroup(call, context, cancellationToken), [ClientOptions.HostList], call);
         }
 
         var options = new List<string>();
@@ -133,7 +133,7 @@ internal static class RedisConnections
 
         if (adds.Count > 1)
         {
-            options.Add(ClientApis.HostList);
+            options.Add(ClientOptions.HostList);
         }
 
         var facts = adds.Select(a => ValueFlow.ResolveAddress(a.Arguments[0].Value, context, cancellationToken)).ToList();
@@ -152,7 +152,7 @@ internal static class RedisConnections
     {
         if (settings["AbortOnConnectFail"] is { } abort && !settings.IsConstant("AbortOnConnectFail", true))
         {
-            options.Add(abort.ConstantValue.HasValue ? ClientApis.ConnectsLater : ClientApis.MayConnectLater);
+            options.Add(abort.ConstantValue.HasValue ? ClientOptions.ConnectsLater : ClientOptions.MayConnectLater);
         }
 
         if (settings["ServiceName"] is { } name)

@@ -22,7 +22,7 @@ internal sealed class RetryingContexts
                 if (
                     context.Model(tree).GetOperation(call, cancellationToken) is IInvocationOperation operation
                     && !DevelopmentOnly.Covers(operation)
-                    && Registration(operation) is { } registration
+                    && Registration(operation, context.Options.Models) is { } registration
                     && ConnectionNames.ContextType(registration, context) is { } type
                 )
                 {
@@ -52,12 +52,12 @@ internal sealed class RetryingContexts
         _places.TryGetValue(type, out var places) ? places : ImmutableArray<Location>.Empty;
 
     /// <summary>The provider call that the options belong to; the call itself where the provider retries by default.</summary>
-    private static IInvocationOperation? Registration(IInvocationOperation operation) =>
+    private static IInvocationOperation? Registration(IInvocationOperation operation, LibraryModels models) =>
         operation
             .Ancestors()
             .Prepend(operation)
             .OfType<IInvocationOperation>()
-            .FirstOrDefault(c => ClientApis.Connection(c.TargetMethod) is not null);
+            .FirstOrDefault(c => models.Connection(c.TargetMethod) is not null);
 
     private static int ContextsDeclared(FactContext context, CancellationToken cancellationToken)
     {

@@ -66,7 +66,7 @@ internal sealed record CalledDependency(
             AreTypesOfLibrary = !ConnectionClients.SetsUpContext(connection),
             IsMadeThere = ConnectionClients.IsMadeThere(connection),
             ConnectsLater = ConnectionClients.ConnectsLater(connection),
-            IsOfIntegration = connection.Options.Contains(ClientApis.Aspire),
+            IsOfIntegration = connection.Options.Contains(ClientOptions.Aspire),
             IsBroker = connection.Server.Kind == ServerKind.Broker,
         };
 }

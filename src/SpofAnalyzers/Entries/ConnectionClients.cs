@@ -11,12 +11,13 @@ internal static class ConnectionClients
     public static bool IsMadeThere(ConnectionFact connection)
     {
         var member = MemberOf(connection);
-        return ClientApis.ConstructorsOf(member).Length > 0 || ClientApis.MethodsNamed(member).Any(a => a.Form == ApiForm.Static);
+        return connection.Models.ConstructorsOf(member).Length > 0
+            || connection.Models.MethodsNamed(member).Any(a => a.Form == ApiForm.Static);
     }
 
     /// <summary>True where making the client succeeds without the server, as its options or the text that it is given say.</summary>
     public static bool ConnectsLater(ConnectionFact connection) =>
-        connection.Options.Contains(ClientApis.ConnectsLater)
+        connection.Options.Contains(ClientOptions.ConnectsLater)
         || (
             PlaceOf(connection) is { SourceTree: { } tree, SourceSpan: var span }
             && tree.GetRoot()
@@ -26,7 +27,7 @@ internal static class ConnectionClients
                 .FirstOrDefault()
                 ?.ArgumentList.DescendantNodes()
                 .OfType<LiteralExpressionSyntax>()
-                .Any(l => l.Token.ValueText.Contains(ClientApis.ConnectsLater)) == true
+                .Any(l => l.Token.ValueText.Contains(ClientOptions.ConnectsLater)) == true
         );
 
     /// <summary>True where it is the connection of a context of ours, by whose type code asks for it.</summary>
@@ -36,12 +37,14 @@ internal static class ConnectionClients
         return member.EndsWith("DbContext", StringComparison.Ordinal)
             || (
                 member.StartsWith("Use", StringComparison.Ordinal)
-                && ClientApis.MethodsNamed(member).Any(a => a.Server == connection.Server && a.Receivers.Contains(ContextOptions))
+                && connection
+                    .Models.MethodsNamed(member)
+                    .Any(a => a.Server == connection.Server && a.Receivers.Contains(ContextOptions))
             );
     }
 
     public static IReadOnlyCollection<string> TypesOf(ConnectionFact connection) =>
-        SetsUpContext(connection) ? [connection.Name] : ClientTypes.AskedThrough(connection.Server, MemberOf(connection));
+        SetsUpContext(connection) ? [connection.Name] : connection.Models.AskedThrough(connection.Server, MemberOf(connection));
 
     private static Location PlaceOf(ConnectionFact connection) => connection.Registration ?? connection.Location;
 
@@ -66,7 +69,10 @@ internal static class ConnectionClients
                 d.TypeNames.Contains("IDistributedCache")
                     ? d with
                     {
-                        TypeNames = [.. d.TypeNames.Union(ClientTypes.AskedThrough(Server.Redis, ClientTypes.RedisCache))],
+                        TypeNames =
+                        [
+                            .. d.TypeNames.Union(LibraryModels.BuiltIn.AskedThrough(Server.Redis, ClientTypes.RedisCache)),
+                        ],
                     }
                     : d
             );

@@ -192,7 +192,7 @@ internal sealed class FailureHandlers(ProgramCode code, Frame frame, string? ser
         (call.Parent as AwaitExpressionSyntax ?? (ExpressionSyntax)call).Parent
             is EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Parent.Parent.Parent: BlockSyntax block } answer }
         && code.Calls.Find(call, frame).Receiver is { } client
-        && ClientTypes.ReturnsFailure(client.Name, TreeNames.NameOf(call) ?? "")
+        && code.Models.ReturnsFailure(client.Name, TreeNames.NameOf(call) ?? "")
         && block.DescendantNodes().Where(n => n.SpanStart > call.Span.End).ToList() is var after
         && !after.Exists(IsError)
         && after.Exists(n =>

@@ -60,9 +60,9 @@ internal sealed class HealthFilter(InvocationExpressionSyntax page, ProgramCode 
             return null;
         }
 
-        if (HealthCheckCalls.OwnChecks.Contains(TreeNames.NameOf(check)))
+        if (code.Models.ImplicitHealthChecks.TryGetValue(TreeNames.NameOf(check) ?? "", out var own))
         {
-            return HealthCheckCalls.OwnTags.Contains(text);
+            return own.Tags.Contains(text);
         }
 
         var arguments = check.ArgumentList.Arguments;

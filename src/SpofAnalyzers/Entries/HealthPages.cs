@@ -55,17 +55,16 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
         from call in code
             .Declared.CallsNamed("AddHealthChecks")
             .SelectMany(After)
-            .Concat(HealthCheckCalls.OwnChecks.SelectMany(code.Declared.CallsNamed))
+            .Concat(code.Models.ImplicitHealthChecks.Keys.SelectMany(code.Declared.CallsNamed))
             .Concat(
-                HealthCheckCalls
-                    .OfIntegrations.SelectMany(code.Declared.CallsNamed)
+                code.Models.IntegrationHealthChecks.SelectMany(code.Declared.CallsNamed)
                     .Where(added => !NamedSettings.IsSwitchedOn(added.ArgumentList, Switch))
             )
         where new Reachability(code, work.FrameOf(call)).MayRun(call)
         select call;
 
     private bool IsLeftToSettings(InvocationExpressionSyntax check) =>
-        HealthCheckCalls.OfIntegrations.Contains(TreeNames.NameOf(check))
+        code.Models.IntegrationHealthChecks.Contains(TreeNames.NameOf(check))
         && NamedSettings.Assigned(check.ArgumentList, Switch) is null;
 
     /// <summary>What is called on the result of a call, in one chain or on the variable that keeps it.</summary>
@@ -98,10 +97,11 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
     private IEnumerable<string> AskedBy(InvocationExpressionSyntax check)
     {
         var name = TreeNames.NameOf(check)!;
-        return HealthCheckCalls.Asked.TryGetValue(name, out var server) ? code.Clients.Addressed(server.Name, check.ArgumentList)
-            : HealthCheckCalls.OwnChecks.Contains(name) ? code.Clients.Brokers
-            : name == "AddDbContextCheck" || ClientApis.Enriching.ContainsKey(name) ? TypeOf(check)?.Client?.Split('|') ?? []
-            : HealthCheckCalls.OfIntegrations.Contains(name)
+        return code.Models.HealthChecks.TryGetValue(name, out var server)
+                ? code.Clients.Addressed(server.Name, check.ArgumentList)
+            : code.Models.ImplicitHealthChecks.ContainsKey(name) ? code.Clients.Brokers
+            : name == "AddDbContextCheck" || code.Models.Enriching.ContainsKey(name) ? TypeOf(check)?.Client?.Split('|') ?? []
+            : code.Models.IntegrationHealthChecks.Contains(name)
                 ? code
                     .Clients.All.Where(d =>
                         d.IsOfIntegration
@@ -125,7 +125,7 @@ internal sealed class HealthPages(ProgramCode code, EntryWork work) : IEntrySour
     /// <summary>A check of a store means the only such store; one of a URL may ask anybody.</summary>
     private bool IsAddressKnown(InvocationExpressionSyntax check) =>
         code.Clients.Addressed(null, check.ArgumentList).Intersect(AskedBy(check)).Any()
-        || !HealthCheckCalls.Asked.TryGetValue(TreeNames.NameOf(check)!, out var server)
+        || !code.Models.HealthChecks.TryGetValue(TreeNames.NameOf(check)!, out var server)
         || (
             !server.IsWeb
             && code.Clients.All.Where(d => d.Server == server.Name).Select(d => d.Addresses.FirstOrDefault()).Distinct().Count()

@@ -13,7 +13,7 @@ internal sealed record MessageFact(bool IsSent, IReadOnlyList<string> Names, Syn
 /// <summary>Finds the queues, topics and types of messages that a program names.</summary>
 internal sealed class MessageFacts(ProgramCode code)
 {
-    private static readonly string[] QuorumWords = [.. LibraryTable.Rows.SelectMany(l => l.QuorumWords)];
+    private readonly string[] _quorumWords = [.. code.Models.Libraries.SelectMany(l => l.QuorumWords)];
 
     private readonly EntryWork _work = new(code);
     private readonly SettingPaths _settings = new(code);
@@ -23,9 +23,9 @@ internal sealed class MessageFacts(ProgramCode code)
     /// <summary>True where a name or a text of the program speaks of quorum queues.</summary>
     public bool AsksForQuorumQueues() =>
         code.Clients.Brokers.Count > 0
-        && code.Declared.Trees.Where(tree => QuorumWords.Any(TreeSummary.SummaryOfFile(tree, code.CancellationToken).MayMention))
+        && code.Declared.Trees.Where(tree => _quorumWords.Any(TreeSummary.SummaryOfFile(tree, code.CancellationToken).MayMention))
             .Any(tree =>
-                tree.GetRoot(code.CancellationToken).DescendantTokens().Any(token => QuorumWords.Contains(token.ValueText))
+                tree.GetRoot(code.CancellationToken).DescendantTokens().Any(token => _quorumWords.Contains(token.ValueText))
             );
 
     /// <summary>True where the program declares a queue of RabbitMQ without saying that it outlasts its consumer; by default it does not.</summary>
@@ -37,7 +37,7 @@ internal sealed class MessageFacts(ProgramCode code)
         && (argument.NameColon?.Name.Identifier.ValueText ?? parameter) == parameter;
 
     private IEnumerable<MessageFact> OfCalls() =>
-        from known in LibraryTable.Rows.SelectMany(l => l.Messages)
+        from known in code.Models.Libraries.SelectMany(l => l.Messages)
         from call in CallsOf(known.Method)
         where
             code.Calls.Find(call, _work.FrameOf(call)).Receiver is not { } receiver

@@ -30,6 +30,8 @@ internal sealed class ProgramCode
 
     public CancellationToken CancellationToken { get; }
 
+    public LibraryModels Models { get; init; } = LibraryModels.BuiltIn;
+
     public ProgramTypes Declared { get; }
 
     public Declarations Locals { get; }

@@ -225,7 +225,7 @@ internal sealed class WorkLinks(ProgramCode code)
 
         if (target.Receiver is { Client: { } client } receiving)
         {
-            return ClientTypes.IsSpared(receiving.Name, name)
+            return code.Models.IsSpared(receiving.Name, name)
                     ? Array.ConvertAll(Asked(client, call), l =>
                         l with
                         {
@@ -288,7 +288,7 @@ internal sealed class WorkLinks(ProgramCode code)
         return answer is InvocationExpressionSyntax before
             && code.Calls.Find(before, frame) is var target
             && (
-                (target.Receiver is { } on && ClientTypes.IsSpared(on.Name, TreeNames.NameOf(before) ?? ""))
+                (target.Receiver is { } on && code.Models.IsSpared(on.Name, TreeNames.NameOf(before) ?? ""))
                 || (
                     target.Bodies.Length > 0
                     && code.Expressions.TypeOf(answer, frame)?.Name is "List" or "IList" or "IReadOnlyList" or "[]"

@@ -2,10 +2,10 @@ namespace Spof.Libraries;
 
 internal enum ApiForm
 {
-    /// <summary>A constructor; the owners are namespaces.</summary>
+    /// <summary>A constructor. The owner is the namespace of the type.</summary>
     New,
 
-    /// <summary>A method called on a type, which declares it, inherits it, or is extended by it.</summary>
+    /// <summary>A method that is called on a type that declares it, inherits it, or is extended by it.</summary>
     On,
 
     /// <summary>A static method of a type.</summary>
@@ -15,64 +15,78 @@ internal enum ApiForm
     Set,
 }
 
-/// <summary>
-/// One member that a client is made with or told an address by. A line of <see cref="Library.Clients"/> has these columns:
-/// <list type="number">
-/// <item><c>new</c>, <c>on</c>, <c>static</c> or <c>set</c>, see <see cref="ApiForm"/>;</item>
-/// <item>the namespaces of what is made, else the type. A type that is written with its namespace is that one; without, the library must declare the member;</item>
-/// <item>the names of the members;</item>
-/// <item>
-/// what carries the address, best first, also in an object that is passed: a parameter, a property (<c>=Name</c>) or an entry of a dictionary (<c>[name]</c>).
-/// <c>connectionName</c> is the name of a connection string, <c>serviceName</c> one of service discovery. <c>&lt;T&gt;</c> first is the type argument that selects the line;
-/// </item>
-/// <item>options that the member itself brings, each after a <c>+</c>; <c>+told</c> is for a type whose later calls say where it connects;</item>
-/// <item>of an integration of Aspire, after an <c>@</c>, the section below <c>Aspire</c> that holds its settings.</item>
-/// </list>
-/// </summary>
+/// <summary>Selects how the address of a client is determined.</summary>
+internal enum AddressKind
+{
+    /// <summary>The listed parameters, properties and keys hold the address.</summary>
+    Value,
+
+    /// <summary>The parameter holds the name of a connection string.</summary>
+    ConnectionName,
+
+    /// <summary>The parameter holds a service discovery name.</summary>
+    ServiceName,
+
+    /// <summary>The method takes a configuration string or options of StackExchange.Redis.</summary>
+    RedisConfiguration,
+
+    /// <summary>The constructor creates a connection factory of RabbitMQ.Client.</summary>
+    RabbitMqFactory,
+}
+
+/// <summary>Describes where a member receives its address. Each list is in order of preference and also applies to nested settings objects.</summary>
+/// <param name="Form">How the address is determined.</param>
+/// <param name="Parameters">Names of parameters.</param>
+/// <param name="Properties">Names of properties of the client or its settings.</param>
+/// <param name="Keys">Keys of a settings dictionary.</param>
+internal sealed record AddressModel(AddressKind Form, string[] Parameters, string[] Properties, string[] Keys)
+{
+    /// <summary>True if only properties hold the address.</summary>
+    public bool IsInPropertiesOnly => Parameters.Length == 0 && Keys.Length == 0;
+}
+
+/// <summary>A member of a library that creates a client or sets its address.</summary>
+/// <param name="Library">The library. It has a server.</param>
+/// <param name="Form">The kind of member.</param>
+/// <param name="Owners">
+/// The namespace of a constructed type, otherwise the types. A type without a namespace matches only if the library declares the member.
+/// </param>
+/// <param name="Name">The name of the member, or the simple name of the constructed type.</param>
 internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners, string Name)
 {
-    private const string ConnectionName = "connectionName";
+    /// <summary>Where the member receives the address.</summary>
+    public required AddressModel Address { get; init; }
 
-    private const string ServiceName = "serviceName";
+    /// <summary>The simple name of a type argument that the call must have. Null if any call matches.</summary>
+    public string? TypeArgument { get; init; }
 
-    /// <summary>Parameters, properties (<c>=Name</c>) and keys (<c>[name]</c>) that hold the address, best first.</summary>
-    public string[] Carriers { get; private init; } = [];
+    /// <summary>The <see cref="ClientOptions"/> that the member turns on.</summary>
+    public string[] Options { get; init; } = [];
 
-    /// <summary>Simple name of the type argument without which the member means another server; null when there is none.</summary>
-    public string? TypeArgument { get; private init; }
+    /// <summary>The configuration section of an Aspire client integration that adds a health check; otherwise null.</summary>
+    public string? Section { get; init; }
 
-    /// <summary>What the member itself brings.</summary>
-    public string[] Options { get; private init; } = [];
+    /// <summary>False if the member only sets the address of a client that is created elsewhere.</summary>
+    public bool IsConnection { get; init; }
 
-    /// <summary>Of an integration of Aspire, the configuration section with its settings; null for one without a health check.</summary>
-    public string? Section { get; private init; }
+    /// <summary>True if the member creates a connection only when it receives an address. Otherwise, a later call supplies one.</summary>
+    public bool IsToldLater { get; init; }
 
-    /// <summary>False for a member that is told the address of a client which is found elsewhere.</summary>
-    public bool IsConnection { get; private init; }
+    public Server Server => Library.Server!;
 
-    public Server Server => Library.Server;
+    /// <summary>True if the member takes a name, and the AppHost or configuration supplies the address.</summary>
+    public bool IsNamed => Address.Form is AddressKind.ConnectionName or AddressKind.ServiceName;
 
-    /// <summary>True when an app host decides where the connection points.</summary>
-    public bool IsNamed => Carriers is [ConnectionName or ServiceName];
+    /// <summary>True if that name is a service discovery name.</summary>
+    public bool IsDiscovered => Address.Form == AddressKind.ServiceName;
 
-    /// <summary>True where that name is one of service discovery, and not of a connection string.</summary>
-    public bool IsDiscovered => Carriers is [ServiceName];
-
-    /// <summary>False where a reader of its own knows how the address is told: databases, Redis, and the factory of RabbitMQ.</summary>
-    public bool IsCarried =>
-        !IsNamed && !Server.IsRelational && Server != Server.Redis && (Server != Server.RabbitMq || Form != ApiForm.New);
+    /// <summary>False if a specialized reader determines the address: for names, relational databases, Redis and RabbitMQ factories.</summary>
+    public bool IsCarried => Address.Form == AddressKind.Value && !Server.IsRelational;
 
     /// <summary>Simple names of the types that the member is called on.</summary>
-    public string[] Receivers { get; } = [.. Owners.Select(o => o.Substring(o.LastIndexOf('.') + 1))];
+    public string[] Receivers { get; } = Array.ConvertAll(Owners, MemberGroup.RemoveQualifier);
 
-    /// <summary>True for a creation that is a connection only when it is told an address; else a later call says where it goes.</summary>
-    public bool IsToldLater => Options.Contains("told");
-
-    /// <summary>The members of a library.</summary>
-    public static IEnumerable<ClientApi> Read(Library library) =>
-        Lines(library, library.Clients, isConnection: true).Concat(Lines(library, library.Told, isConnection: false));
-
-    /// <summary>True when the line means this member, which has its name.</summary>
+    /// <summary>Returns true if this model describes the symbol. The caller has already compared the names.</summary>
     public bool Means(ISymbol member)
     {
         var type = member.ContainingType;
@@ -112,40 +126,5 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
         }
 
         return false;
-    }
-
-    private static IEnumerable<ClientApi> Lines(Library library, string table, bool isConnection)
-    {
-        foreach (var line in table.Split('\n'))
-        {
-            var cells = line.Split([' ', '\r'], StringSplitOptions.RemoveEmptyEntries);
-            if (cells.Length == 0)
-            {
-                continue;
-            }
-
-            var carriers = cells.Length > 3 ? cells[3].Split(',') : [];
-            var selects = carriers is [var first, ..] && first[0] == '<';
-            foreach (var name in cells[2].Split(','))
-            {
-                yield return new(
-                    library,
-                    (ApiForm)Enum.Parse(typeof(ApiForm), cells[0], ignoreCase: true),
-                    cells[1].Split(','),
-                    name
-                )
-                {
-                    Carriers = selects ? [.. carriers.Skip(1)] : carriers,
-                    TypeArgument = selects ? carriers[0].Trim('<', '>') : null,
-                    Options =
-                    [
-                        .. carriers is [ConnectionName] ? [ClientApis.Aspire] : Array.Empty<string>(),
-                        .. cells.Skip(4).Where(o => o[0] == '+').Select(o => o.Substring(1)),
-                    ],
-                    Section = cells.Skip(4).FirstOrDefault(o => o[0] == '@')?.Replace("@", "Aspire:"),
-                    IsConnection = isConnection,
-                };
-            }
-        }
     }
 }

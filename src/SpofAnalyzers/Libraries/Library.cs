@@ -1,88 +1,149 @@
 namespace Spof.Libraries;
 
-/// <summary>A library with which code talks to a server: one row of <see cref="LibraryTable"/>.</summary>
-/// <param name="Server">What it talks to.</param>
-/// <param name="Packages">Words in the names of its packages and assemblies, and of those that bring it.</param>
-/// <param name="Namespaces">Namespaces of the library alone; a file that speaks to it imports one of them, or one below.</param>
-internal sealed record Library(Server Server, string[] Packages, string[] Namespaces)
+/// <summary>The model of a library: one item of <c>libraries</c> in a model file. <c>docs/models.md</c> describes the format.</summary>
+internal sealed class Library
 {
-    /// <summary>The members that make a connection, one <see cref="ClientApi"/> a line.</summary>
-    public string Clients { get; init; } = "";
+    /// <summary>The JSON text that defines the model. Caches use it to detect changes.</summary>
+    public required string Definition { get; init; }
 
-    /// <summary>The members that are told an address for a client that is found elsewhere, in the same form.</summary>
-    public string Told { get; init; } = "";
+    /// <summary>The server that its clients connect to. Null if the library has no clients, or works with any server.</summary>
+    public Server? Server { get; init; }
 
-    /// <summary>The calls that need the server; null where it is needed when the connection is opened, or where that is not known.</summary>
+    /// <summary>Substrings of the names of its packages and assemblies, and of packages that depend on it.</summary>
+    public string[] Packages { get; init; } = [];
+
+    /// <summary>Namespaces that belong to this library only. A file that uses it imports one of them or a nested namespace.</summary>
+    public string[] Namespaces { get; init; } = [];
+
+    /// <summary>The members that create a connection or set the address of a client.</summary>
+    public IReadOnlyList<ClientApi> Apis { get; private set; } = [];
+
+    /// <summary>True if at least one member creates a connection.</summary>
+    public bool HasClients => Apis.Any(api => api.IsConnection);
+
+    /// <summary>The calls that require the server. Null if it is required when the connection opens, or if that is unknown.</summary>
     public ServerCalls? Calls { get; init; }
 
-    /// <summary>The calls that throw nothing while the server is away: the failure stands in their answer. Null where there are none.</summary>
+    /// <summary>The calls that report an outage in their result instead of throwing. Null if there are none.</summary>
     public ServerCalls? ReturningFailure { get; init; }
 
-    /// <summary>The methods that connect at once, each after the full name of the type that declares it or of one that this extends.</summary>
-    public string[] Opens { get; init; } = [];
+    /// <summary>The methods that connect immediately, with the full names of their declaring or base types.</summary>
+    public MemberGroup[] Opens { get; init; } = [];
 
-    /// <summary>The calls that name a queue or topic.</summary>
+    /// <summary>Full names, without arity, of the exceptions that remote calls throw when the server refuses the connection. Empty if unknown.</summary>
+    public string[] Exceptions { get; init; } = [];
+
+    /// <summary>Names of client members that make no remote call and return plain data.</summary>
+    public string[] LocalMembers { get; init; } = [];
+
+    /// <summary>Names of client members that make no remote call and return an object that is still the client.</summary>
+    public string[] BuilderMembers { get; init; } = [];
+
+    /// <summary>Names of the methods that require the database when they are called on a context type of the application.</summary>
+    public string[] ContextCalls { get; init; } = [];
+
+    /// <summary>The methods that name a queue or topic.</summary>
     public MessageCall[] Messages { get; init; } = [];
 
-    /// <summary>Words by which code asks for queues or topics with several copies.</summary>
+    /// <summary>Identifiers and strings with which code requests replicated queues or topics.</summary>
     public string[] QuorumWords { get; init; } = [];
 
-    /// <summary>True when the host does not start without the server, because the library asks it while it starts.</summary>
+    /// <summary>True if the library connects while the host starts, so the host cannot start without the server.</summary>
     public bool IsNeededAtStart { get; init; }
 
-    /// <summary>The vendor of what it calls; null where code says where that is.</summary>
+    /// <summary>The vendor whose API the library calls by default. Null if code supplies the address.</summary>
     public Vendor? Vendor { get; init; }
 
-    /// <summary>How it retries and waits where it is not told; null where that is not known.</summary>
+    /// <summary>The default retries and timeouts. Null if unknown.</summary>
     public SdkDefaults? Defaults { get; init; }
 
-    /// <summary>True when everything goes on without the server, only slower.</summary>
+    /// <summary>True if everything still works without the server, only slower.</summary>
     public bool IsSpared { get; init; }
 
-    /// <summary>When the library asks the server by itself, where only some requests fail without it; null where the calls in the code decide.</summary>
+    /// <summary>Explains why the strength of the dependency is unknown. Null if the calls in the code determine it.</summary>
     public string? Doubt { get; init; }
 
-    /// <summary>What code writes where it uses the server, by hand or out of sight: tells when it is needed. None where that is not known.</summary>
+    /// <summary>Type and method names that appear wherever code uses the server, directly or indirectly. Empty if unknown.</summary>
     public string[] UsedThrough { get; init; } = [];
 
-    /// <summary>The types by which code asks for what the <c>Add…</c> methods register; none where that is not known, and then it counts as used.</summary>
+    /// <summary>Simple names of the services that the <c>Add…</c> methods register. If empty, a registered client counts as used.</summary>
     public string[] Services { get; init; } = [];
 
-    /// <summary>Types and methods of the library that ask the container for the service by themselves, so that code need not write its name.</summary>
+    /// <summary>Types and methods that resolve the services themselves, so that the application does not have to name them.</summary>
     public string[] Askers { get; init; } = [];
 
-    /// <summary>True for an assembly or a package that is the library or brings it.</summary>
+    /// <summary>Simple names of other types whose members use the connection, such as a channel or a collection.</summary>
+    public string[] DerivedClients { get; init; } = [];
+
+    /// <summary>Names of the methods that add a health check for the server.</summary>
+    public string[] HealthChecks { get; init; } = [];
+
+    /// <summary>The health check that the library registers implicitly for its broker. Null if there is none.</summary>
+    public ImplicitHealthCheck? ImplicitHealthCheck { get; init; }
+
+    /// <summary>The in-process mediator that the library provides. Null if there is none.</summary>
+    public MediatorModel? Mediator { get; init; }
+
+    /// <summary>The application methods that the library invokes.</summary>
+    public IReadOnlyList<EntryPointModel> EntryPoints { get; private set; } = [];
+
+    /// <summary>Sets the members that refer back to the library. Only <see cref="LibraryReader"/> calls this, once.</summary>
+    public void Complete(IReadOnlyList<ClientApi> apis, IReadOnlyList<EntryPointModel> entryPoints)
+    {
+        Apis = apis;
+        EntryPoints = entryPoints;
+    }
+
+    /// <summary>Returns true if an assembly or package is the library or depends on it.</summary>
     public bool Owns(string package) =>
         Array.Exists(Packages, word => package.IndexOf(word, StringComparison.OrdinalIgnoreCase) >= 0);
 }
 
-/// <summary>A method by which code names what it sends through a broker, or takes from one.</summary>
-/// <param name="Method">Its name, which may be followed by "Async".</param>
-/// <param name="IsSent">True where it sends.</param>
-/// <param name="Parameters">Its first parameters, of which the first that is not empty names the destination.</param>
-internal sealed record MessageCall(string Method, bool IsSent, params string[] Parameters);
+/// <summary>A method that names the queue or topic that it sends to or receives from.</summary>
+/// <param name="Method">The method name. The same name with the suffix "Async" also matches.</param>
+/// <param name="IsSent">True if the method sends.</param>
+/// <param name="Parameters">Its leading parameters. The first one with a non-empty argument names the destination.</param>
+internal sealed record MessageCall(string Method, bool IsSent, string[] Parameters);
 
-/// <summary>The calls that need what a client connects to: those that reach out when they are made.</summary>
-/// <param name="receivers">Simple names of the types that they are made on.</param>
-/// <param name="names">Names of the methods.</param>
-/// <param name="fetches">
-/// Names of the methods that fetch work. There is no substitute for work that does not come, so a handler around them settles nothing.
-/// </param>
-internal sealed class ServerCalls(string receivers, string names, string fetches = "")
+/// <summary>A health check that a library adds without a call to <c>AddHealthChecks</c>.</summary>
+/// <param name="Methods">Names of the registration methods that add it.</param>
+/// <param name="Tags">The tags of the check.</param>
+internal sealed record ImplicitHealthCheck(string[] Methods, string[] Tags);
+
+/// <summary>A library that dispatches messages to handlers in the same process. Type names are full names without arity.</summary>
+/// <param name="Dispatchers">The types that accept a message.</param>
+/// <param name="Handlers">The interfaces of request handlers. The first type argument is the message.</param>
+/// <param name="NotificationHandlers">The interfaces of notification handlers. The first type argument is the message.</param>
+/// <param name="Behaviors">The interfaces of the pipeline steps that run around a request.</param>
+/// <param name="HandlerMethods">Names of the methods that the mediator calls on handlers and behaviors.</param>
+internal sealed record MediatorModel(
+    string[] Dispatchers,
+    string[] Handlers,
+    string[] NotificationHandlers,
+    string[] Behaviors,
+    string[] HandlerMethods
+);
+
+/// <summary>The trigger of an entry point that a library invokes.</summary>
+internal enum EntryPointKind
 {
-    public string[] Receivers { get; } = Words(receivers);
+    /// <summary>Runs for each message or task that arrives from a server.</summary>
+    Consumer,
 
-    public string[] Fetches { get; } = Words(fetches);
+    /// <summary>Runs on a schedule.</summary>
+    Job,
 
-    /// <summary>All of them, those that fetch work too.</summary>
-    public string[] Names { get; } = [.. Words(names), .. Words(fetches)];
+    /// <summary>Runs continuously.</summary>
+    Background,
+}
 
-    /// <summary>The calls, on these types or others of the library, that go on without the server, only slower; null where there are none.</summary>
-    public ServerCalls? Spared { get; init; }
-
-    /// <summary>True for a call that needs the server to be made: one on such a type and of such a name, unless it is spared.</summary>
-    public bool Include(string receiver, string name) =>
-        Receivers.Contains(receiver) && Names.Contains(name) && Spared?.Include(receiver, name) != true;
-
-    private static string[] Words(string text) => text.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries);
+/// <summary>Application methods that a library invokes. Either the base type or the attribute is set.</summary>
+/// <param name="BaseType">Full name, without arity, of the base class or interface of the declaring class.</param>
+/// <param name="Attribute">Full name of the attribute that marks the method or its class.</param>
+/// <param name="Methods">Names of the invoked methods. Empty if the attribute marks the method itself.</param>
+/// <param name="Kind">The trigger.</param>
+internal sealed record EntryPointModel(string? BaseType, string? Attribute, string[] Methods, EntryPointKind Kind)
+{
+    /// <summary>The library that declares the entry point. A consumer requires its server, or any broker if it has none.</summary>
+    public required Library Library { get; init; }
 }

@@ -9,7 +9,7 @@ public sealed partial class ContributingPageTests
 
     [Theory]
     [InlineData("Adding a rule", "src/SpofAnalyzers/Rules/Catalogue/RuleCatalogue.cs")]
-    [InlineData("Adding a library", "src/SpofAnalyzers/Libraries/LibraryTable.cs")]
+    [InlineData("Adding a library", "src/SpofAnalyzers/Models")]
     [InlineData("Adding a manifest format", "src/Spof.Manifests/Scanning/ManifestFormats.cs")]
     [InlineData("Adding an output", "src/Spof.Tool/Output/OutputTarget.cs")]
     public void Each_section_names_the_file_where_it_begins_and_only_places_that_exist(string section, string first)

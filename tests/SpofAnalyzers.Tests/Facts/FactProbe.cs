@@ -75,8 +75,8 @@ internal sealed class FactProbe
             .Select(o =>
                 o switch
                 {
-                    IInvocationOperation call => ClientApis.Connection(call.TargetMethod),
-                    IObjectCreationOperation { Constructor: { } constructor } => ClientApis.Connection(constructor),
+                    IInvocationOperation call => Context.Options.Models.Connection(call.TargetMethod),
+                    IObjectCreationOperation { Constructor: { } constructor } => Context.Options.Models.Connection(constructor),
                     _ => null,
                 }
             )

@@ -68,7 +68,7 @@ internal sealed class Spof5008() : FactRule(Rule)
                 ),
         ];
         return EntryFacts
-            .Extract(new ProgramCode(trees, dependencies, cancellationToken), trees)
+            .Extract(new ProgramCode(trees, dependencies, cancellationToken) { Models = context.Options.Models }, trees)
             .Where(f => f.Needs.Count > 0 && f.Entry.Form != EntryForm.Startup)
             .ToLookup(f => f.Entry.At);
     }

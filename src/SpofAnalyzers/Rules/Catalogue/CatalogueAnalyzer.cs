@@ -35,7 +35,7 @@ public abstract class CatalogueAnalyzer : SpofAnalyzer
             );
         }
 
-        var table = new RuleTable(rules);
+        var table = new RuleTable(rules, facts.Options.Models);
         if (table.HasCalls)
         {
             context.RegisterOperationAction(

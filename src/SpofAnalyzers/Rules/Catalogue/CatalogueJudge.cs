@@ -28,11 +28,14 @@ internal static class CatalogueJudge
             yield return finding;
         }
 
-        var table = new RuleTable([
-            .. RuleCatalogue.All.Where(r =>
-                r.AppliesTo(context) && (r.IsOnWithSeveralInstances || IsOn(r, context)) && r.IsReferenced(context)
-            ),
-        ]);
+        var table = new RuleTable(
+            [
+                .. RuleCatalogue.All.Where(r =>
+                    r.AppliesTo(context) && (r.IsOnWithSeveralInstances || IsOn(r, context)) && r.IsReferenced(context)
+                ),
+            ],
+            context.Options.Models
+        );
         foreach (var tree in trees)
         {
             cancellationToken.ThrowIfCancellationRequested();

@@ -62,6 +62,15 @@ internal abstract class OperationRule(DiagnosticDescriptor descriptor) : CodeRul
     /// <summary>Names of the properties and fields whose assignments are judged, those in object initializers too.</summary>
     public virtual IReadOnlyList<string> Assignments => [];
 
+    /// <summary>Returns the names that library models add to <see cref="Calls"/>.</summary>
+    public virtual IEnumerable<string> GetModeledCalls(LibraryModels models) => [];
+
+    /// <summary>Returns the names that library models add to <see cref="Creations"/>.</summary>
+    public virtual IEnumerable<string> GetModeledCreations(LibraryModels models) => [];
+
+    /// <summary>Returns the names that library models add to <see cref="Assignments"/>.</summary>
+    public virtual IEnumerable<string> GetModeledAssignments(LibraryModels models) => [];
+
     /// <summary>
     /// False where the syntax alone shows that the rule is not about a node with one of its names. Asked before anything is bound; for rules
     /// whose names are common words.

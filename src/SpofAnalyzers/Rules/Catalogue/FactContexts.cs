@@ -28,15 +28,18 @@ internal static class FactContexts
             return null;
         }
 
-        var isLayer = kind == ApplicationKind.Library && ProjectShape.IsLayer(compilation, reader);
+        var catalogues = Catalogue.In(Files(options));
+        var models = LibraryModels.BuiltIn.With(catalogues.SelectMany(c => c.Libraries));
+        var isLayer = kind == ApplicationKind.Library && ProjectShape.IsLayer(compilation, reader, models);
         var own = reader.List(OptionKeys.InternalDomains) is null ? OwnDomains.Infer(compilation, reader) : [];
         var defaults = FactOptions.Default with
         {
             ApplicationKind = isLayer ? ApplicationKind.Server : kind,
             IsLayer = isLayer,
+            Models = models,
             Hosts = new HostContext(own, [], []),
         };
-        var settings = FactOptionsReader.Read(reader, Catalogue.In(Files(options)), defaults);
+        var settings = FactOptionsReader.Read(reader, catalogues, defaults);
         return new FactContext(compilation, ConfigurationView.FromFiles(Files(options), settings.IgnoredEnvironments), settings);
     }
 

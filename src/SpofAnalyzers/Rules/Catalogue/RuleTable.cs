@@ -8,12 +8,12 @@ internal sealed class RuleTable
     private readonly Dictionary<string, OperationRule[]> _assignments;
     private readonly Dictionary<string, TypeRule[]> _bases;
 
-    public RuleTable(IReadOnlyList<CodeRule> rules)
+    public RuleTable(IReadOnlyList<CodeRule> rules, LibraryModels models)
     {
         var operations = rules.OfType<OperationRule>().ToArray();
-        _calls = ByName(operations, r => r.Calls);
-        _creations = ByName(operations, r => r.Creations);
-        _assignments = ByName(operations, r => r.Assignments);
+        _calls = ByName(operations, r => r.Calls.Union(r.GetModeledCalls(models)));
+        _creations = ByName(operations, r => r.Creations.Union(r.GetModeledCreations(models)));
+        _assignments = ByName(operations, r => r.Assignments.Union(r.GetModeledAssignments(models)));
         _bases = ByName(rules.OfType<TypeRule>(), r => r.Bases);
         Settings = [.. rules.OfType<SettingsRule>()];
     }
@@ -65,7 +65,7 @@ internal sealed class RuleTable
         }
     }
 
-    private static Dictionary<string, T[]> ByName<T>(IEnumerable<T> rules, Func<T, IReadOnlyList<string>> names) =>
+    private static Dictionary<string, T[]> ByName<T>(IEnumerable<T> rules, Func<T, IEnumerable<string>> names) =>
         rules
             .SelectMany(r => names(r).Select(n => (Name: n, Rule: r)))
             .GroupBy(p => p.Name, p => p.Rule, StringComparer.Ordinal)

@@ -20,11 +20,11 @@ internal sealed class Spof1002() : OperationRule(Rule)
 
     private const string Fix = "Use a DNS name and read it from configuration. You can then switch hosts without a new build.";
 
-    public override IReadOnlyList<string> Calls => [.. ClientApis.MethodNames];
+    public override IEnumerable<string> GetModeledCalls(LibraryModels models) => models.MethodNames;
 
-    public override IReadOnlyList<string> Creations => [.. ClientApis.TypeNames];
+    public override IEnumerable<string> GetModeledCreations(LibraryModels models) => models.TypeNames;
 
-    public override IReadOnlyList<string> Assignments => [.. ClientApis.PropertyNames];
+    public override IEnumerable<string> GetModeledAssignments(LibraryModels models) => models.PropertyNames;
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {

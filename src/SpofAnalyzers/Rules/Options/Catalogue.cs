@@ -18,6 +18,7 @@ internal sealed class Catalogue
     private readonly List<string> _resilienceMethods = [];
     private readonly List<string> _critical = [];
     private readonly List<string> _ignored = [];
+    private readonly List<Library> _libraries = [];
     private readonly List<JsonError> _problems = [];
 
     private Catalogue(string text)
@@ -29,7 +30,7 @@ internal sealed class Catalogue
         }
         else
         {
-            Topics(result.Root!);
+            Topics(result.Root!, text);
         }
     }
 
@@ -44,6 +45,9 @@ internal sealed class Catalogue
 
     /// <summary>Types that SPOF4001 never reports.</summary>
     public IReadOnlyList<string> IgnoredStateTypes => _ignored;
+
+    /// <summary>The library models that have no error.</summary>
+    public IReadOnlyList<Library> Libraries => _libraries;
 
     /// <summary>What was not understood, each with its place.</summary>
     public IReadOnlyList<JsonError> Problems => _problems;
@@ -71,7 +75,7 @@ internal sealed class Catalogue
                 .Select(f => FromText(f.Text)),
         ];
 
-    private void Topics(JsonValue root)
+    private void Topics(JsonValue root, string text)
     {
         foreach (var member in Members(root, "the document"))
         {
@@ -92,6 +96,9 @@ internal sealed class Catalogue
                     break;
                 case "stateTypes":
                     StateTypes(member.Value);
+                    break;
+                case "libraries":
+                    _libraries.AddRange(LibraryReader.Read(member.Value, text, _problems));
                     break;
                 // An editor that completes the file needs it.
                 case "$schema":

@@ -18,6 +18,7 @@ internal static class FactOptionsReader
                 ],
                 [.. defaults.Hosts.ManagedSuffixes, .. reader.List(OptionKeys.ManagedSuffixes) ?? []]
             ),
+            Models = defaults.Models.With(catalogues.SelectMany(c => c.Libraries)),
             ApplicationKind = reader.Choice<ApplicationKind>(OptionKeys.ApplicationKind) ?? defaults.ApplicationKind,
             ResilienceMethods =
             [

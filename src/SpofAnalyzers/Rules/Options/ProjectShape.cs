@@ -86,14 +86,14 @@ internal static class ProjectShape
     /// True for a library that is a layer of a server. The compiler does not know who references it, so it goes by what the library uses: the
     /// container, or the client of a store. What is packed for others is no layer.
     /// </summary>
-    public static bool IsLayer(Compilation compilation, OptionReader options) =>
+    public static bool IsLayer(Compilation compilation, OptionReader options, LibraryModels models) =>
         options.Choice<ApplicationKind>(OptionKeys.ApplicationKind) is null
         && !options.IsTrue("GeneratePackageOnBuild")
         && compilation.ReferencedAssemblyNames.Any(r =>
             r.Name == "Microsoft.Extensions.DependencyInjection.Abstractions"
             || (
                 !r.Name.StartsWith("System.", StringComparison.Ordinal)
-                && LibraryTable.Rows.Any(l => l.Clients.Length > 0 && l.Owns(r.Name))
+                && models.Libraries.Any(l => l.Owns(r.Name) && l.HasClients)
             )
         );
 }

@@ -9,22 +9,17 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
 
     private readonly HashSet<ISymbol> _seen = new(SymbolEqualityComparer.Default);
 
-    /// <summary>The methods that connect at once, by name.</summary>
-    public static ILookup<string, (string Type, Server Server)> Opening { get; } =
-        (
-            from library in LibraryTable.Rows
-            from words in library.Opens.Select(o => o.Split(' '))
-            from name in words.Skip(1)
-            select (name, Type: words[0], library.Server)
-        ).ToLookup(o => o.name, o => (o.Type, o.Server));
-
     /// <summary>What a call connects or sends to, as a person would say it; null for all others.</summary>
     public static string? Needed(IInvocationOperation call, FactContext context) =>
         HttpMethods.IsCall(call, context) ? "the remote service" : Needed(call.TargetMethod, context);
 
     public static string? Needed(IMethodSymbol method, FactContext context) =>
         method.ContainingType.Name != "SqliteConnection"
-        && Opening[method.Name].FirstOrDefault(o => context.IsOrInherits(method.ContainingType, o.Type)).Server is { } server
+        && context
+            .Options.Models.ConnectCalls[method.Name]
+            .FirstOrDefault(o => context.IsOrInherits(method.ContainingType, o.Type))
+            ?.Server
+            is { } server
             ? server == Server.Database
                 ? "the database"
                 : server.Product
@@ -62,7 +57,7 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
     }
 
     /// <summary>True for what the table of libraries knows to need its server. Clients that fetch work wait for theirs.</summary>
-    private static bool AsksServer(IInvocationOperation call) =>
+    private bool AsksServer(IInvocationOperation call) =>
         call.TargetMethod
             is {
                 DeclaringSyntaxReferences.IsEmpty: true,
@@ -72,9 +67,9 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
             }
         && (
             owner.Name is "DbContext" or "DbSet" or "EntityFrameworkQueryableExtensions"
-                ? LibraryTable.CallsOfContext(owner.Name).Include(owner.Name, name)
+                ? context.Options.Models.CallsOfContext(owner.Name).Include(owner.Name, name)
                 : call.Receiver()?.Type?.Name is { } receiver
-                    && LibraryTable.Rows.Any(l =>
+                    && context.Options.Models.Libraries.Any(l =>
                         l.Calls is { } calls && calls.Include(receiver, name) && !calls.Fetches.Contains(name) && l.Owns(assembly)
                     )
         );

@@ -21,7 +21,9 @@ internal sealed class Spof3013() : OperationRule(Rule)
         isEnabledByDefault: false
     );
 
-    public override IReadOnlyList<string> Calls => [.. RemoteWork.Opening.Select(o => o.Key), .. HttpMethods.Names];
+    public override IReadOnlyList<string> Calls => [.. HttpMethods.Names];
+
+    public override IEnumerable<string> GetModeledCalls(LibraryModels models) => models.ConnectCalls.Select(calls => calls.Key);
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation is IInvocationOperation call

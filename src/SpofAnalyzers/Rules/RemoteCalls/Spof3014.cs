@@ -27,7 +27,7 @@ internal sealed class Spof3014() : OperationRule(Rule)
         if (
             operation is not IObjectCreationOperation { Type: { } type }
             || VendorUses.Root(type) is not { } vendor
-            || !LibraryTable.Rows.Any(l => l.Vendor is not null && l.Namespaces.Contains(vendor))
+            || !context.Options.Models.Libraries.Any(l => l.Vendor is not null && l.Namespaces.Contains(vendor))
             || DevelopmentOnly.Covers(operation)
         )
         {

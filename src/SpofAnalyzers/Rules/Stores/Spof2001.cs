@@ -69,7 +69,7 @@ internal sealed class Spof2001() : FactRule(Rule)
             || fact.IsDefault
             || !fact.Server.IsRelational
             || fact.Options.Any(o =>
-                SingleHost.SettlesFailover(o) || o is ClientApis.HostList or ClientApis.Managed or ClientApis.Aspire
+                SingleHost.SettlesFailover(o) || o is ClientOptions.HostList or ClientOptions.Managed or ClientOptions.Aspire
             )
             || ConnectionValues.IsIgnored(fact.Address.Key, context)
         )

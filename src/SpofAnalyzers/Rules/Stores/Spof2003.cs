@@ -32,12 +32,7 @@ internal sealed class Spof2003() : OperationRule(Rule)
         "TransactionScope",
     ];
 
-    private static readonly string[] RetriesSetElsewhere =
-    [
-        "EnableRetryOnFailureByDefault",
-        "IExecutionStrategyFactory",
-        .. ClientApis.Enriching.Keys,
-    ];
+    private static readonly string[] RetriesSetElsewhere = ["EnableRetryOnFailureByDefault", "IExecutionStrategyFactory"];
 
     /// <summary>What shows that the program runs on Windows, where a lost connection has a number that EF Core knows.</summary>
     private static readonly string[] WindowsHosting = ["UseWindowsService", "AddWindowsService", "UseIIS", "UseIISIntegration"];
@@ -48,12 +43,14 @@ internal sealed class Spof2003() : OperationRule(Rule)
     {
         if (
             operation is not IInvocationOperation { TargetMethod: { } method } call
-            || ClientApis.Connection(method)
+            || context.Options.Models.Connection(method)
                 is not { Server: { IsRelational: true } server, Receivers: ["DbContextOptionsBuilder" or "IServiceCollection"] }
             || !IsToldWhere(call)
             || DevelopmentOnly.Covers(operation)
             || IsMigrator(context)
-            || NamesInCode.NamesInCompilation(context).MentionsAny(RetriesSetElsewhere, cancellationToken)
+            || NamesInCode
+                .NamesInCompilation(context)
+                .MentionsAny([.. RetriesSetElsewhere, .. context.Options.Models.Enriching.Keys], cancellationToken)
         )
         {
             return null;

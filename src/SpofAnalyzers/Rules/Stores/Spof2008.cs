@@ -46,8 +46,8 @@ internal sealed class Spof2008() : OperationRule(Rule)
             operation is not IInvocationOperation call
             || !context.Is(call.TargetMethod.ContainingType, "StackExchange.Redis.ConnectionMultiplexer")
             || ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
-            || fact.Options.Contains(ClientApis.ConnectsLater)
-            || fact.Options.Contains(ClientApis.MayConnectLater)
+            || fact.Options.Contains(ClientOptions.ConnectsLater)
+            || fact.Options.Contains(ClientOptions.MayConnectLater)
             || ConnectionValues.IsIgnored(fact.Address.Key, context)
             || Spof2008Start.Consequence(call, context, cancellationToken) is not { } consequence
             || Substitutes.Cover(operation, context, cancellationToken)

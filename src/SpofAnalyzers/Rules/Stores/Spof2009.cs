@@ -26,7 +26,7 @@ internal sealed class Spof2009() : OperationRule(Rule)
         if (
             ConnectionFacts.From(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } fact
             || fact.Server != Server.Redis
-            || fact.Options.Any(o => o == ClientApis.HostList || RedisConnection.IsSentinel(o))
+            || fact.Options.Any(o => o == ClientOptions.HostList || RedisConnection.IsSentinel(o))
             || ConnectionValues.IsIgnored(fact.Address.Key, context)
         )
         {

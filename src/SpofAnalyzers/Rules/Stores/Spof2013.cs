@@ -65,7 +65,7 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
         if (
             ConnectionFacts.From(operation, context, cancellationToken) is not { } fact
             || fact.Server != Server.RabbitMq
-            || fact.Options.Contains(ClientApis.HostList)
+            || fact.Options.Contains(ClientOptions.HostList)
             || ConnectionValues.IsIgnored(fact.Address.Key, context)
             || (operation is IObjectCreationOperation && BrokerLists.ListsInCompilation(context, cancellationToken).AreUsed)
         )

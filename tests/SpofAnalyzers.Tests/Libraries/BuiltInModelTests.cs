@@ -4,8 +4,8 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Libraries;
 
-/// <summary>Every row of the table of libraries binds.</summary>
-public sealed class LibraryTableTests
+/// <summary>Every built-in library model matches real code.</summary>
+public sealed class BuiltInModelTests
 {
     /// <summary>
     /// What is connected to and by which address; a statement; and, for a library that the tests do not reference, its assembly with the members
@@ -398,7 +398,7 @@ public sealed class LibraryTableTests
     }
 
     [Fact]
-    public void Every_row_that_makes_a_connection_has_a_sample()
+    public void Every_model_that_makes_a_connection_has_a_sample()
     {
         var sampled = Samples
             .Select(s => s.Data)
@@ -407,8 +407,8 @@ public sealed class LibraryTableTests
             .ToHashSet();
         Assert.Equal(
             [],
-            LibraryTable
-                .Rows.Where(l => l.Clients.Length > 0 && !sampled.Contains(l))
+            LibraryModels
+                .BuiltIn.Libraries.Where(l => l.HasClients && !sampled.Contains(l))
                 .Select(l => $"{l.Server} through {string.Join(' ', l.Packages)}")
         );
     }

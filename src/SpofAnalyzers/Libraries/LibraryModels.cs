@@ -1,0 +1,247 @@
+namespace Spof.Libraries;
+
+/// <summary>
+/// An immutable set of library models, indexed by member name so that only calls with a known name are bound. If several models
+/// describe one member, the earlier one wins.
+/// </summary>
+internal sealed class LibraryModels
+{
+    private const string ResourcePrefix = "Models/";
+
+    private readonly Dictionary<string, ClientApi[]> _methods;
+    private readonly Dictionary<string, ClientApi[]> _constructors;
+    private readonly Dictionary<string, ClientApi[]> _properties;
+    private readonly ServerCalls[] _degradingCalls;
+    private readonly ServerCalls[] _errorResultCalls;
+    private readonly string[] _contextCalls;
+
+    private LibraryModels(Library[] custom, IEnumerable<Library> builtIn)
+    {
+        Custom = custom;
+        Libraries = [.. custom, .. builtIn];
+        ClientApi[] apis = [.. Libraries.SelectMany(library => library.Apis)];
+        ClientApi[] clients = Array.FindAll(apis, api => api.IsConnection);
+        _methods = IndexByName(apis.Where(api => api.Form is ApiForm.On or ApiForm.Static));
+        _constructors = IndexByName(apis.Where(api => api.Form == ApiForm.New));
+        _properties = IndexByName(apis.Where(api => api.Form == ApiForm.Set));
+        ConnectingMethods = [.. clients.Where(api => api.Form != ApiForm.New).Select(api => api.Name)];
+        ConnectingTypes = [.. clients.Where(api => api.Form == ApiForm.New).Select(api => api.Name)];
+        AddressProperties = [.. clients.Where(api => api.Form == ApiForm.New).SelectMany(api => api.Address.Properties)];
+        Enriching = IndexEnrichMethods(clients);
+        IntegrationHealthChecks =
+        [
+            .. clients.Where(api => api.Section is not null).Select(api => api.Name).Distinct(),
+            .. Enriching.Keys.Where(name => Enriching[name].Section is not null),
+        ];
+        HealthChecks = IndexByMethod(library => library.HealthChecks, library => library.Server!);
+        ImplicitHealthChecks = IndexByMethod(
+            library => library.ImplicitHealthCheck?.Methods ?? [],
+            library => library.ImplicitHealthCheck!
+        );
+        ConnectCalls = IndexConnectCalls();
+        EntryPoints = [.. Libraries.SelectMany(library => library.EntryPoints)];
+        Mediators = [.. Libraries.Select(library => library.Mediator).OfType<MediatorModel>()];
+        _degradingCalls = [.. Libraries.Select(library => library.Calls?.Spared).OfType<ServerCalls>()];
+        _errorResultCalls = [.. Libraries.Select(library => library.ReturningFailure).OfType<ServerCalls>()];
+        _contextCalls = [.. Libraries.SelectMany(library => library.ContextCalls)];
+    }
+
+    /// <summary>The models in the <c>Models</c> folder, which are embedded in this assembly.</summary>
+    public static LibraryModels BuiltIn { get; } = new([], ReadBuiltIn());
+
+    /// <summary>All models: those of users and packages, then the built-in ones.</summary>
+    public IReadOnlyList<Library> Libraries { get; }
+
+    /// <summary>The models of users and packages.</summary>
+    public IReadOnlyList<Library> Custom { get; }
+
+    /// <summary>The consumers, jobs and background workers that the libraries invoke.</summary>
+    public IReadOnlyList<EntryPointModel> EntryPoints { get; }
+
+    /// <summary>The in-process mediators.</summary>
+    public IReadOnlyList<MediatorModel> Mediators { get; }
+
+    /// <summary>Names of the methods that create a connection or set an address.</summary>
+    public IReadOnlyCollection<string> MethodNames => _methods.Keys;
+
+    /// <summary>Simple names of the types whose constructors create a connection or take an address.</summary>
+    public IReadOnlyCollection<string> TypeNames => _constructors.Keys;
+
+    /// <summary>Names of the properties that set an address.</summary>
+    public IReadOnlyCollection<string> PropertyNames => _properties.Keys;
+
+    /// <summary>Names of the methods that create a connection.</summary>
+    public HashSet<string> ConnectingMethods { get; }
+
+    /// <summary>Simple names of the types whose constructors create a connection.</summary>
+    public HashSet<string> ConnectingTypes { get; }
+
+    /// <summary>Names of the properties that hold the address of a constructed client.</summary>
+    public HashSet<string> AddressProperties { get; }
+
+    /// <summary>Maps each Aspire <c>Enrich…DbContext</c> method to the <c>Add…DbContext</c> integration whose features it adds.</summary>
+    public IReadOnlyDictionary<string, ClientApi> Enriching { get; }
+
+    /// <summary>Maps the name of each method that adds a health check to the server that it checks.</summary>
+    public IReadOnlyDictionary<string, Server> HealthChecks { get; }
+
+    /// <summary>Maps the name of each bus registration method to the broker health check that it adds implicitly.</summary>
+    public IReadOnlyDictionary<string, ImplicitHealthCheck> ImplicitHealthChecks { get; }
+
+    /// <summary>Names of the Aspire client integration methods that add an untagged health check for their server.</summary>
+    public string[] IntegrationHealthChecks { get; }
+
+    /// <summary>The methods that connect immediately, by method name.</summary>
+    public ILookup<string, ConnectCall> ConnectCalls { get; }
+
+    /// <summary>Returns these models with additional ones that take precedence. A definition that is already present is skipped.</summary>
+    public LibraryModels With(IEnumerable<Library> libraries)
+    {
+        var definitions = new HashSet<string>(Custom.Select(library => library.Definition), StringComparer.Ordinal);
+        Library[] added = [.. libraries.Where(library => definitions.Add(library.Definition))];
+        return added.Length == 0 ? this : new LibraryModels([.. added, .. Custom], BuiltIn.Libraries);
+    }
+
+    /// <summary>Returns the models of all methods with this name, on any type.</summary>
+    public ClientApi[] MethodsNamed(string name) => _methods.TryGetValue(name, out var apis) ? apis : [];
+
+    /// <summary>Returns the models of the constructors of all types with this simple name.</summary>
+    public ClientApi[] ConstructorsOf(string type) => _constructors.TryGetValue(type, out var apis) ? apis : [];
+
+    /// <summary>Returns the models of all properties with this name, on any type.</summary>
+    public ClientApi[] PropertiesNamed(string name) => _properties.TryGetValue(name, out var apis) ? apis : [];
+
+    /// <summary>Returns the model of a method or constructor that creates a connection, or null for any other.</summary>
+    public ClientApi? Connection(IMethodSymbol method)
+    {
+        var isConstructor = method.MethodKind == MethodKind.Constructor;
+        foreach (var api in isConstructor ? ConstructorsOf(method.ContainingType.Name) : MethodsNamed(method.Name))
+        {
+            if (api.IsConnection && api.Means(method))
+            {
+                return api;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the calls that require the database when they are made on a context type with this simple name.</summary>
+    public ServerCalls CallsOfContext(string type) => new([new MemberGroup([type], _contextCalls)], []);
+
+    /// <summary>Returns the simple names of the types through which code uses a connection.</summary>
+    /// <param name="server">The server of the connection.</param>
+    /// <param name="member">The simple name of the method or type that creates it. An unknown name selects all libraries of the server.</param>
+    public IReadOnlyCollection<string> AskedThrough(Server server, string member)
+    {
+        ClientApi[] apis = [.. MethodsNamed(member).Concat(ConstructorsOf(member)).Where(api => api.Server == server)];
+        Library[] libraries =
+            apis.Length > 0
+                ? [.. apis.Select(api => api.Library).Distinct()]
+                : [.. Libraries.Where(library => library.Server == server)];
+        var used = libraries.SelectMany(library => library.Services.Concat(library.Calls?.Receivers ?? []));
+        var constructed = libraries
+            .SelectMany(library => library.Apis)
+            .Where(api => api is { Form: ApiForm.New, IsConnection: true })
+            .Select(api => api.Name);
+        var factories = apis.Where(api => api.Form == ApiForm.Static).Select(api => api.Receivers[0]);
+        var derived = libraries.SelectMany(library => library.DerivedClients);
+        return [.. used.Concat(constructed).Concat(factories).Concat(derived).Distinct()];
+    }
+
+    /// <summary>Returns true if a call on a type with this simple name still succeeds without its server, only slower.</summary>
+    public bool IsSpared(string type, string method) => Include(_degradingCalls, type, method);
+
+    /// <summary>Returns true if a call on a type with this simple name reports an outage in its result instead of throwing.</summary>
+    public bool ReturnsFailure(string type, string method) => Include(_errorResultCalls, type, method);
+
+    private static bool Include(ServerCalls[] all, string type, string method)
+    {
+        foreach (var calls in all)
+        {
+            if (calls.Include(type, method))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static List<Library> ReadBuiltIn()
+    {
+        var assembly = typeof(LibraryModels).Assembly;
+        var names = Array.FindAll(assembly.GetManifestResourceNames(), name =>
+            name.StartsWith(ResourcePrefix, StringComparison.Ordinal)
+        );
+        Array.Sort(names, StringComparer.Ordinal);
+        var libraries = new List<Library>();
+        var errors = new List<JsonError>();
+        foreach (var name in names)
+        {
+            using var reader = new StreamReader(assembly.GetManifestResourceStream(name));
+            var text = reader.ReadToEnd();
+            var result = JsonReader.Parse(text);
+            if (result.Root?["libraries"] is { } array)
+            {
+                libraries.AddRange(LibraryReader.Read(array, text, errors));
+            }
+
+            if ((result.Error ?? errors.FirstOrDefault()) is { } error)
+            {
+                throw new InvalidOperationException($"{name}({error.At.Line},{error.At.Column}): {error.Reason}.");
+            }
+        }
+
+        return libraries;
+    }
+
+    private static Dictionary<string, ClientApi[]> IndexByName(IEnumerable<ClientApi> apis) =>
+        apis.GroupBy(api => api.Name, StringComparer.Ordinal).ToDictionary(g => g.Key, g => g.ToArray(), StringComparer.Ordinal);
+
+    private static Dictionary<string, ClientApi> IndexEnrichMethods(ClientApi[] clients) =>
+        clients
+            .Where(api => api.IsNamed && api.Name.StartsWith("Add", StringComparison.Ordinal))
+            .Where(api => api.Name.EndsWith("DbContext", StringComparison.Ordinal))
+            .GroupBy(api => "Enrich" + api.Name.Substring("Add".Length), StringComparer.Ordinal)
+            .ToDictionary(g => g.Key, g => g.First(), StringComparer.Ordinal);
+
+    private Dictionary<string, T> IndexByMethod<T>(Func<Library, string[]> getMethods, Func<Library, T> getValue)
+    {
+        var index = new Dictionary<string, T>(StringComparer.Ordinal);
+        foreach (var library in Libraries)
+        {
+            foreach (var method in getMethods(library))
+            {
+                if (!index.ContainsKey(method))
+                {
+                    index.Add(method, getValue(library));
+                }
+            }
+        }
+
+        return index;
+    }
+
+    private ILookup<string, ConnectCall> IndexConnectCalls()
+    {
+        var calls = new List<ConnectCall>();
+        foreach (var library in Libraries)
+        {
+            foreach (var group in library.Opens)
+            {
+                calls.AddRange(
+                    group.Types.SelectMany(type => group.Names.Select(name => new ConnectCall(type, name, library.Server!)))
+                );
+            }
+        }
+
+        return calls.ToLookup(call => call.Method, StringComparer.Ordinal);
+    }
+}
+
+/// <summary>A method that connects to its server immediately.</summary>
+/// <param name="Type">The full name of its declaring type, or of a base type or interface.</param>
+/// <param name="Method">The method name.</param>
+/// <param name="Server">The server that it connects to.</param>
+internal sealed record ConnectCall(string Type, string Method, Server Server);

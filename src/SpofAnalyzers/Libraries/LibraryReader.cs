@@ -1,0 +1,275 @@
+namespace Spof.Libraries;
+
+/// <summary>Converts the <c>libraries</c> array of a model file. <c>schema/spof-catalogue.schema.json</c> defines the format.</summary>
+internal static class LibraryReader
+{
+    /// <summary>Reads the libraries of a file. A library with an error is left out, and the others are kept.</summary>
+    /// <param name="libraries">The value of the <c>libraries</c> property.</param>
+    /// <param name="text">The text that the value was parsed from.</param>
+    /// <param name="errors">Receives each error with its position.</param>
+    public static List<Library> Read(JsonValue libraries, string text, List<JsonError> errors)
+    {
+        if (libraries.Kind != JsonKind.Array)
+        {
+            errors.Add(new JsonError("'libraries' must be an array", libraries.At));
+        }
+
+        var results = new List<Library>();
+        foreach (var item in libraries.Items)
+        {
+            if (JsonFields.Read(item, "a library", errors, fields => ReadLibrary(fields, text)) is { } library)
+            {
+                results.Add(library);
+            }
+        }
+
+        return results;
+    }
+
+    /// <summary>Reads members that are written as <c>"Type.Member"</c>, as <c>{ "type": …, "name": … }</c>, or as an array of these.</summary>
+    public static MemberGroup[] ReadMembers(JsonFields fields, string name)
+    {
+        var groups = new List<MemberGroup>();
+        foreach (var item in fields.GetItems(name))
+        {
+            if (item.Kind == JsonKind.Object)
+            {
+                if (fields.ReadObject(item, name, ReadMemberGroup) is { } group)
+                {
+                    groups.Add(group);
+                }
+            }
+            else if (item.Kind == JsonKind.String && IsQualifiedName(item.Text))
+            {
+                var dot = item.Text.LastIndexOf('.');
+                groups.Add(new MemberGroup([item.Text.Substring(0, dot)], [item.Text.Substring(dot + 1)]));
+            }
+            else
+            {
+                fields.Report(
+                    $"a value of '{name}' must have the form 'Type.Member', or be an object with 'type' and 'name'",
+                    item
+                );
+            }
+        }
+
+        return [.. groups];
+    }
+
+    /// <summary>Reads type or member names, and reports those that are not identifiers separated by dots.</summary>
+    public static string[] ReadNames(JsonFields fields, string name)
+    {
+        foreach (var item in fields.GetItems(name))
+        {
+            if (item is { Kind: JsonKind.String, Text.Length: > 0 } && !IsName(item.Text))
+            {
+                fields.Report($"a value of '{name}' must be a C# name without type arguments or parameters", item);
+            }
+        }
+
+        return fields.GetStrings(name);
+    }
+
+    private static bool IsQualifiedName(string text) => text.IndexOf('.') > 0 && IsName(text);
+
+    private static bool IsName(string text)
+    {
+        var previous = '.';
+        foreach (var character in text)
+        {
+            var isValid = character == '.' ? previous != '.' : char.IsLetterOrDigit(character) || character == '_';
+            if (!isValid)
+            {
+                return false;
+            }
+
+            previous = character;
+        }
+
+        return previous != '.';
+    }
+
+    private static string[] ReadRequiredNames(JsonFields fields, string name)
+    {
+        if (fields.GetItems(name).Count == 0)
+        {
+            fields.Report($"'{name}' is required");
+        }
+
+        return ReadNames(fields, name);
+    }
+
+    private static MemberGroup ReadMemberGroup(JsonFields fields) =>
+        new(ReadRequiredNames(fields, "type"), ReadRequiredNames(fields, "name"));
+
+    private static Library ReadLibrary(JsonFields fields, string text)
+    {
+        fields.GetString("notes");
+        var library = new Library
+        {
+            Definition = text.Substring(fields.Value.At.Offset, fields.Value.Length),
+            Server = ReadServer(fields),
+            Packages = fields.GetStrings("packages"),
+            Namespaces = ReadNames(fields, "namespaces"),
+            Calls = ReadRemoteCalls(fields),
+            ReturningFailure = ReadCalls(fields, "errorResultCalls"),
+            Opens = ReadMembers(fields, "connectCalls"),
+            Exceptions = ReadNames(fields, "exceptions"),
+            LocalMembers = ReadNames(fields, "localMembers"),
+            BuilderMembers = ReadNames(fields, "builderMembers"),
+            ContextCalls = ReadNames(fields, "contextCalls"),
+            Messages = fields.GetObjects("messages", ReadMessageCall),
+            QuorumWords = fields.GetStrings("replicationNames"),
+            IsNeededAtStart = fields.GetBoolean("requiredAtStartup"),
+            IsSpared = fields.GetBoolean("degradesOnOutage"),
+            Doubt = fields.GetString("unknownStrengthReason"),
+            Vendor = fields.GetObject("vendor", ReadVendor),
+            Defaults = fields.GetObject("defaults", ReadDefaults),
+            UsedThrough = ReadNames(fields, "usageNames"),
+            Services = ReadNames(fields, "services"),
+            Askers = ReadNames(fields, "serviceConsumers"),
+            DerivedClients = ReadNames(fields, "derivedClients"),
+            HealthChecks = ReadNames(fields, "healthChecks"),
+            ImplicitHealthCheck = fields.GetObject("implicitHealthCheck", ReadImplicitHealthCheck),
+            Mediator = fields.GetObject("mediator", ReadMediator),
+        };
+        library.Complete(
+            ClientApiReader.Read(fields, library),
+            fields.GetObjects("entryPoints", entryPoint => ReadEntryPoint(entryPoint, library))
+        );
+        Validate(fields, library);
+        return library;
+    }
+
+    private static void Validate(JsonFields fields, Library library)
+    {
+        var needsServer = library.Apis.Count > 0 || library.Opens.Length > 0 || library.HealthChecks.Length > 0;
+        if (needsServer && fields.Get("server") is null)
+        {
+            fields.Report("'server' is required for a library with clients, connect calls or health checks");
+        }
+
+        if (library.Vendor is { Types.Length: > 0 } && library.Namespaces.Length == 0)
+        {
+            fields.Report("'namespaces' is required for a vendor with 'clientSuffixes'");
+        }
+    }
+
+    private static Server? ReadServer(JsonFields fields)
+    {
+        if (fields.Get("server") is { Kind: JsonKind.Object })
+        {
+            return fields.GetObject("server", ReadNewServer);
+        }
+
+        if (fields.GetString("server") is not { } name)
+        {
+            return null;
+        }
+
+        var server = Server.Named(name);
+        if (server is null)
+        {
+            fields.Report(
+                $"'{name}' is not a built-in server. To declare a server, use an object with 'name' and 'kind'",
+                fields.Get("server")
+            );
+        }
+
+        return server;
+    }
+
+    private static Server ReadNewServer(JsonFields fields)
+    {
+        var name = fields.GetRequiredString("name");
+        if (Server.Named(name) is { } builtIn)
+        {
+            fields.Report($"'{name}' is a built-in server. Write \"server\": \"{builtIn.Name}\"", fields.Get("name"));
+        }
+        else if (!name.All(char.IsLetterOrDigit))
+        {
+            fields.Report("the name of a server must contain only letters and digits", fields.Get("name"));
+        }
+
+        fields.Require("kind");
+        var kind = fields.GetChoice("kind", "service", "database", "cache", "broker", "searchEngine", "objectStore");
+        return new Server(name, name, (ServerKind)(kind ?? 0));
+    }
+
+    private static ServerCalls? ReadRemoteCalls(JsonFields fields)
+    {
+        var calls = ReadMembers(fields, "remoteCalls");
+        var receiveCalls = ReadMembers(fields, "receiveCalls");
+        var degradingCalls = ReadCalls(fields, "degradingCalls");
+        if (calls.Length + receiveCalls.Length > 0)
+        {
+            return new ServerCalls(calls, receiveCalls) { Spared = degradingCalls };
+        }
+
+        if (degradingCalls is not null && fields.Get("remoteCalls") is null)
+        {
+            fields.Report("'degradingCalls' requires 'remoteCalls'", fields.Get("degradingCalls"));
+        }
+
+        return null;
+    }
+
+    private static ServerCalls? ReadCalls(JsonFields fields, string name) =>
+        ReadMembers(fields, name) is { Length: > 0 } calls ? new ServerCalls(calls, []) : null;
+
+    private static MessageCall ReadMessageCall(JsonFields fields)
+    {
+        fields.Require("direction");
+        return new MessageCall(
+            fields.GetRequiredString("method"),
+            IsSent: fields.GetChoice("direction", "send", "receive") == 0,
+            ReadNames(fields, "destinationParameters")
+        );
+    }
+
+    private static Vendor ReadVendor(JsonFields fields) =>
+        new(fields.GetRequiredString("name"), fields.GetRequiredString("host"), ReadNames(fields, "clientSuffixes"))
+        {
+            ElsewhereType = fields.GetString("otherHostClient"),
+        };
+
+    private static SdkDefaults ReadDefaults(JsonFields fields)
+    {
+        fields.Require("retries");
+        var isUnlimited = fields.Get("attemptSeconds") is { Kind: JsonKind.String, Text: "unlimited" };
+        return new(fields.GetRequiredString("source"), fields.GetCount("retries") ?? 0, ReadNames(fields, "overriddenBy"))
+        {
+            AttemptSeconds = isUnlimited ? double.PositiveInfinity : fields.GetCount("attemptSeconds"),
+        };
+    }
+
+    private static ImplicitHealthCheck ReadImplicitHealthCheck(JsonFields fields) =>
+        new(ReadRequiredNames(fields, "methods"), fields.GetStrings("tags"));
+
+    private static MediatorModel ReadMediator(JsonFields fields) =>
+        new(
+            ReadRequiredNames(fields, "dispatchers"),
+            ReadNames(fields, "handlers"),
+            ReadNames(fields, "notificationHandlers"),
+            ReadNames(fields, "behaviors"),
+            ReadRequiredNames(fields, "handlerMethods")
+        );
+
+    private static EntryPointModel ReadEntryPoint(JsonFields fields, Library library)
+    {
+        var baseTypes = ReadNames(fields, "baseType");
+        var attributes = ReadNames(fields, "attribute");
+        if (baseTypes.Length + attributes.Length != 1)
+        {
+            fields.Report("an entry point needs either one 'baseType' or one 'attribute'");
+        }
+
+        var methods = baseTypes.Length > 0 ? ReadRequiredNames(fields, "methods") : ReadNames(fields, "methods");
+        fields.Require("kind");
+        var kind = fields.GetChoice("kind", "consumer", "job", "background");
+        return new(baseTypes.FirstOrDefault(), attributes.FirstOrDefault(), methods, (EntryPointKind)(kind ?? 0))
+        {
+            Library = library,
+        };
+    }
+}

@@ -1,0 +1,55 @@
+namespace Spof.Libraries;
+
+/// <summary>A set of members: each of the names on each of the types.</summary>
+/// <param name="Types">Type names without arity, with or without a namespace.</param>
+/// <param name="Names">Member names.</param>
+internal sealed record MemberGroup(string[] Types, string[] Names)
+{
+    /// <summary>The names of <see cref="Types"/> without their namespaces.</summary>
+    public string[] SimpleTypes { get; } = Array.ConvertAll(Types, RemoveQualifier);
+
+    /// <summary>Returns the last segment of a dotted name.</summary>
+    public static string RemoveQualifier(string name) => name.Substring(name.LastIndexOf('.') + 1);
+}
+
+/// <summary>The calls of a client that require its server. Types are compared by simple name.</summary>
+internal sealed class ServerCalls
+{
+    private readonly MemberGroup[] _groups;
+
+    /// <param name="calls">The calls that send a request.</param>
+    /// <param name="receiveCalls">The calls that wait for work.</param>
+    public ServerCalls(MemberGroup[] calls, MemberGroup[] receiveCalls)
+    {
+        _groups = [.. calls, .. receiveCalls];
+        Receivers = [.. _groups.SelectMany(group => group.SimpleTypes).Distinct()];
+        Names = [.. _groups.SelectMany(group => group.Names).Distinct()];
+        Fetches = [.. receiveCalls.SelectMany(group => group.Names)];
+    }
+
+    /// <summary>Simple names of the types that the calls are made on.</summary>
+    public string[] Receivers { get; }
+
+    /// <summary>Names of the methods that wait for work. Missing work has no fallback, so a handler around them changes nothing.</summary>
+    public string[] Fetches { get; }
+
+    /// <summary>Names of all methods, including <see cref="Fetches"/>.</summary>
+    public string[] Names { get; }
+
+    /// <summary>The calls that still succeed without the server, only slower. Null if there are none.</summary>
+    public ServerCalls? Spared { get; init; }
+
+    /// <summary>Returns true if the method, called on a type with this simple name, requires the server.</summary>
+    public bool Include(string receiver, string name)
+    {
+        foreach (var group in _groups)
+        {
+            if (Array.IndexOf(group.SimpleTypes, receiver) >= 0 && Array.IndexOf(group.Names, name) >= 0)
+            {
+                return Spared?.Include(receiver, name) != true;
+            }
+        }
+
+        return false;
+    }
+}
