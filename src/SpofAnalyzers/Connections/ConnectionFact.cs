@@ -9,7 +9,7 @@ internal sealed record ConnectionFact
     public Library? Library { get; init; }
 
     /// <summary>The library models of the project that creates the connection.</summary>
-    public required LibraryModels Models { get; init; }
+    public LibraryModels Models { get; init; } = LibraryModels.BuiltIn;
 
     /// <summary>Context type, data source, multiplexer, or the type that opens it.</summary>
     public required string Name { get; init; }
