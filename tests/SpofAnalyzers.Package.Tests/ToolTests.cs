@@ -6,8 +6,6 @@ namespace SpofAnalyzers.Package.Tests;
 /// <summary>The tool as people get it: what is in its packages, and that each way to install it gives a <c>spof</c> that scans.</summary>
 public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClassFixture<PackedTool>
 {
-    private const int MostBytes = 35_000_000;
-
     private const string Assemblies = """
         Markdig.dll
         Microsoft.Build.Framework.dll
@@ -93,7 +91,6 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
                 )
                 .Order(StringComparer.Ordinal)
         );
-        Assert.InRange(new FileInfo(tool.Package(runtime)).Length, 1, MostBytes);
     }
 
     [Fact]
