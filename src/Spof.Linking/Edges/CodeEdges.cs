@@ -202,6 +202,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             Phase = phase,
             IsOfOwnEndpoints = dependency.IsOfOwnEndpoints,
             Reaches = linked.Reaches,
+            AddressPath = endpoints[0].Path,
             BasePath = graph.Ends is not null && linked.Targets.Any(OpenEnds.IsHost) ? endpoints[0].Path : null,
             Client = StoreLimits.LimitsFromSettings(dependency, setting),
             Evidence = chain,

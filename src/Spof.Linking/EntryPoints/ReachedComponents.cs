@@ -4,8 +4,10 @@ namespace Spof.Linking;
 internal sealed class ReachedComponents(TargetGraph graph)
 {
     /// <summary>Ids of these components and of all that they depend on in turn, however softly and in whatever phase.</summary>
-    public HashSet<string> From(IEnumerable<string> ids) =>
-        Follow(ids, id => graph.DependenciesOf(id).SelectMany(d => d.Targets).Select(t => graph.Find(t)?.Id ?? t));
+    public HashSet<string> From(IEnumerable<string> ids) => Follow(ids, GetTargets);
+
+    private IEnumerable<string> GetTargets(string id) =>
+        graph.DependenciesOf(id).SelectMany(d => d.Targets).Select(t => graph.Find(t)?.Id ?? t);
 
     /// <summary>These ids and all that the steps lead to.</summary>
     public static HashSet<string> Follow(IEnumerable<string> ids, Func<string, IEnumerable<string>> next)
@@ -29,7 +31,11 @@ internal sealed class ReachedComponents(TargetGraph graph)
     /// </summary>
     public ImmutableArray<string> Missed(IEnumerable<EntryPoint> entryPoints)
     {
-        var reached = From(entryPoints.Select(e => e.ComponentId));
+        // The backends of a proxy have a known caller, even if no analyzed call selects their route.
+        var routes = ProxiedCalls.RoutesByProxy(graph);
+        var reached = Follow(entryPoints.Select(e => e.ComponentId), id =>
+            GetTargets(id).Concat(routes[id].Select(r => r.PartId))
+        );
         return
         [
             .. graph

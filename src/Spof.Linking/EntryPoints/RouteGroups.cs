@@ -311,6 +311,16 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
     private IEnumerable<Dependency> NeedsAlong(Dependency edge, ProgramEntry route)
     {
         var needs = route.Needs.Where(n => n.Level > NeedLevel.Start && edge.Code.Contains(n.Dependency)).ToArray();
+        if (edge.ForwardedRoutes is { } forwarded)
+        {
+            needs =
+            [
+                .. needs
+                    .Where(n => forwarded.ContainsKey(n.Route ?? ""))
+                    .Select(n => n with { Route = forwarded[n.Route ?? ""] }),
+            ];
+        }
+
         if (needs.Length == 0)
         {
             return route.Unknowns is [var open, ..]

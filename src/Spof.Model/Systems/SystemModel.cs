@@ -181,6 +181,17 @@ public sealed record Dependency
     [JsonIgnore]
     public ImmutableArray<string> Code { get; init; } = [];
 
+    /// <summary>During linking: the path of the address in the caller's code or configuration; null if it has none.</summary>
+    [JsonIgnore]
+    public string? AddressPath { get; init; }
+
+    /// <summary>
+    /// During linking, for a dependency behind a proxy: the calls that it applies to; null for all calls. A key is an
+    /// <see cref="EntryNeed.Route"/>, or empty for an unknown route. Its value is the route that the target receives, if known.
+    /// </summary>
+    [JsonIgnore]
+    public ImmutableDictionary<string, string?>? ForwardedRoutes { get; init; }
+
     /// <summary>True while the needs of a gateway are not told apart yet, for what it needs only where it answers itself.</summary>
     [JsonIgnore]
     public bool IsOfOwnEndpoints { get; init; }
