@@ -162,6 +162,17 @@ internal static class UriText
         var end = scheme == "sqlserver" && text.IndexOf(';') is var semicolon and >= 0 ? semicolon : text.Length;
         var isWeb = scheme.StartsWith("http", StringComparison.Ordinal) || scheme is "ws" or "wss" or "grpc" or "dns";
         var start = SkipUserInfo(text, schemeLength, end, isWeb);
+        if (
+            scheme == "dns"
+            && HostText.IndexOf(text, start, end, '/', '?', '#') is >= 0 and var slash
+            && text[slash] == '/'
+            && slash + 1 < end
+        )
+        {
+            // In a gRPC target, the authority is the DNS server and the path is the host to resolve.
+            start = slash + 1;
+        }
+
         var authorityEnd = HostText.IndexOf(text, start, end, '/', '?', '#');
         authorityEnd = authorityEnd < 0 ? end : authorityEnd;
         var query = text.IndexOf('?', authorityEnd, end - authorityEnd);
