@@ -95,7 +95,7 @@ internal sealed partial class ClientIndex
                 TreeNames.NameOf(call) switch
                 {
                     "ForAddress" when IsNamed(type, "GrpcChannel") && match.IsType(type, ["Grpc.Net.Client"]) => ConnectNamed(
-                        new(ContainingTypeName(operation), ClientKind.AdHoc, operation.NameLocation()) { IsGrpc = true },
+                        new(operation.GetContainingTypeName(), ClientKind.AdHoc, operation.NameLocation()) { IsGrpc = true },
                         call,
                         operation,
                         match
@@ -117,7 +117,7 @@ internal sealed partial class ClientIndex
     private bool CreateNamed(BaseObjectCreationExpressionSyntax creation, IOperation operation, NameMatch match)
     {
         var draft = AddClient(
-            new(ContainingTypeName(operation), ClientKind.AdHoc, creation.GetLocation()) { IsMatchedByName = true },
+            new(operation.GetContainingTypeName(), ClientKind.AdHoc, creation.GetLocation()) { IsMatchedByName = true },
             operation
         );
         draft.Resilience = ResilienceCombination.Unreadable(draft.Location);
@@ -164,7 +164,7 @@ internal sealed partial class ClientIndex
             return false;
         }
 
-        var name = ContainingTypeName(operation);
+        var name = operation.GetContainingTypeName();
         var isDevelopmentOnly = DevelopmentOnly.Covers(operation);
         var draft = _drafts.Find(d =>
             d is { IsMatchedByName: true, Kind: ClientKind.AdHoc, IsGrpc: false }

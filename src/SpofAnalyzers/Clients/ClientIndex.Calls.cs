@@ -73,7 +73,7 @@ internal sealed partial class ClientIndex
     /// <summary>A client that the code is handed by whoever made it. What the call names in full is depended on all the same.</summary>
     private ClientDraft Handed(IInvocationOperation call)
     {
-        var name = ContainingTypeName(call);
+        var name = call.GetContainingTypeName();
         var isDevelopmentOnly = DevelopmentOnly.Covers(call);
         if (_handed.Find(d => d.Name == name && d.IsDevelopmentOnly == isDevelopmentOnly) is { } known)
         {

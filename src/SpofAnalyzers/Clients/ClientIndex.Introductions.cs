@@ -105,7 +105,7 @@ internal sealed partial class ClientIndex
             case IInvocationOperation { TargetMethod: { Name: "ForAddress" } method } channel
                 when _context.Is(method.ContainingType, GrpcChannel):
                 var draft = AddClient(
-                    new ClientDraft(ContainingTypeName(channel), ClientKind.AdHoc, channel.NameLocation()) { IsGrpc = true },
+                    new ClientDraft(channel.GetContainingTypeName(), ClientKind.AdHoc, channel.NameLocation()) { IsGrpc = true },
                     channel
                 );
                 if (channel.Arguments.Argument("address") is { } address)
@@ -130,7 +130,7 @@ internal sealed partial class ClientIndex
     private void ConstructClient(IObjectCreationOperation creation)
     {
         var draft = AddClient(
-            new ClientDraft(ContainingTypeName(creation), ClientKind.AdHoc, creation.Syntax.GetLocation()),
+            new ClientDraft(creation.GetContainingTypeName(), ClientKind.AdHoc, creation.Syntax.GetLocation()),
             creation
         );
         _byCreation[new(creation.Syntax.SyntaxTree, creation.Syntax.SpanStart)] = draft;
@@ -157,7 +157,7 @@ internal sealed partial class ClientIndex
         if (name.Length == 0)
         {
             var draft = AddClient(
-                new ClientDraft(ContainingTypeName(create), ClientKind.AdHoc, create.NameLocation()) { IsFromFactory = true },
+                new ClientDraft(create.GetContainingTypeName(), ClientKind.AdHoc, create.NameLocation()) { IsFromFactory = true },
                 create
             );
             _byCreation[new(create.Syntax.SyntaxTree, create.Syntax.SpanStart)] = draft;
@@ -198,12 +198,6 @@ internal sealed partial class ClientIndex
 
         draft.Types.Add(contract.OriginalDefinition);
         draft.Kind = ClientKind.Refit;
-    }
-
-    private static string ContainingTypeName(IOperation operation)
-    {
-        var type = operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>();
-        return type?.Identifier.ValueText ?? "Program";
     }
 
     /// <summary>A registration, and the way that leads to it where it stands in a set-up method of another project.</summary>

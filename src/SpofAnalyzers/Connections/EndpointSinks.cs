@@ -161,11 +161,10 @@ internal static class EndpointSinks
             return known;
         }
 
-        var owner = operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText;
         var sink = new EndpointSink(
             ValueFlow.ResolveAddress(value, context, cancellationToken),
             api.Server,
-            owner ?? "Program",
+            operation.GetContainingTypeName(),
             operation.Syntax.GetLocation(),
             DevelopmentOnly.Covers(operation)
         )

@@ -280,4 +280,11 @@ internal static class OperationShapes
         root.DescendantsAndSelf()
             .OfType<ISimpleAssignmentOperation>()
             .Where(a => a.Target is IPropertyReferenceOperation target && target.Property.Name == property);
+
+    /// <summary>Returns the name of the type around the operation, or "Program" for top-level code. An <c>extension</c> block has no name.</summary>
+    public static string GetContainingTypeName(this IOperation operation) =>
+        operation
+            .Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>(type => type.Identifier.ValueText.Length > 0)
+            ?.Identifier.ValueText
+        ?? "Program";
 }

@@ -1,0 +1,36 @@
+using Spof.Code.Tests.Harness;
+
+namespace Spof.Code.Tests;
+
+/// <summary>The <c>extension</c> blocks of C# 14, which the compiler of the analyzer tests does not know.</summary>
+public sealed class ExtensionBlockTests
+{
+    [Fact]
+    public async Task A_client_in_an_extension_block_is_named_after_the_class_around_it()
+    {
+        using var repository = new Repository()
+            .With(
+                "Shop.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+            )
+            .With(
+                "Program.cs",
+                """
+                await "a".ChargeAsync();
+
+                static class Payments
+                {
+                    extension(string card)
+                    {
+                        public Task ChargeAsync() => new HttpClient().PostAsync("https://api.stripe.com/v1/charges", null);
+                    }
+                }
+                """
+            );
+
+        var model = await repository.ReadAsync();
+
+        Assert.Equal("Payments", Assert.Single(model.Projects[0].Dependencies).Name);
+        Assert.StartsWith("Payments uses", model.Findings.Single(f => f.RuleId == "SPOF1001").Message, StringComparison.Ordinal);
+    }
+}
