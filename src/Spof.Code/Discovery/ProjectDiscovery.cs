@@ -1,3 +1,5 @@
+using Spof.Code.Projects;
+
 namespace Spof.Code.Discovery;
 
 /// <summary>A C# project to read.</summary>
@@ -54,9 +56,7 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
         else if (IsSolution(target))
         {
             await AddSolutionAsync(target, cancellationToken);
-            _unlisted.AddRange(
-                ProjectsAndSolutionsIn(Path.GetDirectoryName(target)!).Where(f => IsProject(f) && !_projects.ContainsKey(f))
-            );
+            _unlisted.AddRange(GetFiles(Path.GetDirectoryName(target)!).Where(f => IsProject(f) && !_projects.ContainsKey(f)));
         }
         else
         {
@@ -69,7 +69,7 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
     /// <summary>The manifests of the whole folder are read, so are all its projects: those of every solution and those that none lists.</summary>
     private async Task FindInFolderAsync(string folder, CancellationToken cancellationToken)
     {
-        var files = ProjectsAndSolutionsIn(folder).ToArray();
+        var files = GetFiles(folder).ToArray();
         var solutions = files.Where(IsSolution).ToArray();
 
         // A filter beside a solution only repeats a part of it.
@@ -87,12 +87,41 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
         {
             AddProject(project, solution: null, root.At(project));
         }
+
+        AddFileBasedApps(folder, files);
     }
 
-    private IEnumerable<string> ProjectsAndSolutionsIn(string folder) =>
+    /// <summary>Adds the C# files with directives. A file in the folder of a project belongs to that project.</summary>
+    private void AddFileBasedApps(string folder, string[] files)
+    {
+        var projectFolders = files.Where(IsProject).Select(f => Path.GetDirectoryName(f)!).ToHashSet(ScanRoot.PathComparer);
+        foreach (var file in files.Where(f => FileBasedApp.IsSourcePath(f) && !IsInProject(f) && root.Contains(f)))
+        {
+            try
+            {
+                if (FileBasedApp.HasDirectives(file))
+                {
+                    _projects.TryAdd(file, null);
+                }
+            }
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
+            {
+                _gaps.Add(new Gap(root.At(file), $"File cannot be read: {Reasons.ReasonOfException(e)}."));
+            }
+        }
+
+        bool IsInProject(string path) =>
+            Path.GetDirectoryName(path) is { } parent
+            && parent.Length >= folder.Length
+            && (projectFolders.Contains(parent) || IsInProject(parent));
+    }
+
+    /// <summary>Returns the solutions, projects and C# files below a folder.</summary>
+    private IEnumerable<string> GetFiles(string folder) =>
         new FolderWalk(root, _gaps) { Skip = isExcluded }
             .Files(folder)
-            .Where(f => !isExcluded(f) && (IsSolution(f) || f.EndsWith("proj", StringComparison.OrdinalIgnoreCase)));
+            .Where(f => IsSolution(f) || f.EndsWith("proj", StringComparison.OrdinalIgnoreCase) || FileBasedApp.IsSourcePath(f))
+            .Where(f => !isExcluded(f));
 
     private async Task AddSolutionAsync(string path, CancellationToken cancellationToken)
     {

@@ -16,10 +16,7 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
     /// <summary>Asks the SDK.</summary>
     public async Task<IReadOnlyDictionary<string, ProjectFile>> EvaluateAsync(CancellationToken cancellationToken)
     {
-        var asked = projects
-            .Values.Where(p => p.Kind != ProjectKind.Test)
-            .Select(p => new ProjectToEvaluate(p.Path, p.ChosenFramework))
-            .ToArray();
+        var asked = projects.Values.Where(IsEvaluated).Select(p => new ProjectToEvaluate(p.Path, p.ChosenFramework)).ToArray();
         if (asked.Length == 0)
         {
             return projects;
@@ -65,6 +62,10 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
         );
     }
 
+    /// <summary>Tests are not analyzed, and MSBuild cannot load a file-based app.</summary>
+    private static bool IsEvaluated(ProjectFile project) =>
+        project.Kind != ProjectKind.Test && !FileBasedApp.IsSourcePath(project.Path);
+
     /// <summary>All projects as they were read, with the reason why nothing tells more of them.</summary>
     private Dictionary<string, ProjectFile> FromSource(string at, string reason)
     {
@@ -84,7 +85,7 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
     )
     {
         var exact = new Dictionary<string, ProjectFile>(projects, ScanRoot.PathComparer);
-        foreach (var project in projects.Values.Where(p => p.Kind != ProjectKind.Test))
+        foreach (var project in projects.Values.Where(IsEvaluated))
         {
             if (invocations.TryGetValue(project.Path, out var invocation) && invocation.Arguments.Count > 0)
             {

@@ -22,10 +22,13 @@ internal static class PackageRestore
         CancellationToken cancellationToken
     )
     {
-        var projects = await new ProjectDiscovery(root, new PathPatterns(options.Exclude).In(root)).FindAsync(
+        var discovered = await new ProjectDiscovery(root, new PathPatterns(options.Exclude).In(root)).FindAsync(
             root.Target(options.TargetPath),
             cancellationToken
         );
+
+        // MSBuild cannot load a file-based app.
+        var projects = discovered.Where(p => !Projects.FileBasedApp.IsSourcePath(p.Path)).ToList();
         if (projects.Count == 0)
         {
             return [];

@@ -15,6 +15,7 @@ internal sealed class EarlierBuild
         "AssemblyInfo.cs",
         "AssemblyAttributes.cs",
         "_razor.g.cs",
+        ".razor.g.cs",
         "_cshtml.g.cs",
         ".cshtml.g.cs",
     ];

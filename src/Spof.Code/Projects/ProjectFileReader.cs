@@ -9,14 +9,15 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
 {
     private const string AspNetCore = "Microsoft.AspNetCore.App";
 
-    /// <param name="path">Full path of the project file.</param>
+    /// <param name="path">Full path of the project file, or of a file-based app.</param>
     /// <param name="solution">Full path of the solution it was found in, or null.</param>
     /// <exception cref="System.Xml.XmlException">The file is not well-formed, too large, or declares a document type.</exception>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     /// <exception cref="InvalidDataException">The file is no project.</exception>
     public ProjectFile Read(string path, string? solution)
     {
-        var document = SafeXml.Load(path);
+        var gaps = new List<Gap>();
+        var document = FileBasedApp.IsSourcePath(path) ? FileBasedApp.CreateProject(root, path, gaps) : SafeXml.Load(path);
         var evaluation = ProjectEvaluation.Run(root, path, document, solution, targetFramework: null);
         var framework = FrameworkOf(evaluation.Properties, out var chosen, out var others);
         if (chosen is not null)
@@ -25,7 +26,6 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
         }
 
         var properties = evaluation.Properties;
-        var gaps = new List<Gap>();
         var earlier = EarlierBuild.ReadOutput(root, evaluation, isExcluded, gaps);
         var items = ProjectItems.Evaluate(
             root,

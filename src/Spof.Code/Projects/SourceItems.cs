@@ -22,11 +22,9 @@ internal sealed class SourceItems(
     public void AddDefaults()
     {
         var properties = evaluation.Properties;
-        if (
-            evaluation.Sdks.Count == 0
-            || IsFalse(properties["EnableDefaultItems"])
-            || IsFalse(properties["EnableDefaultCompileItems"])
-        )
+        var takesSources = !IsFalse(properties["EnableDefaultCompileItems"]);
+        var takesPages = takesSources || evaluation.Sdks.Contains("Microsoft.NET.Sdk.Web", StringComparer.OrdinalIgnoreCase);
+        if (evaluation.Sdks.Count == 0 || IsFalse(properties["EnableDefaultItems"]) || !takesPages)
         {
             return;
         }
@@ -46,7 +44,7 @@ internal sealed class SourceItems(
             var extension = Path.GetExtension(file.AsSpan());
             if (extension.Equals(".cs", StringComparison.OrdinalIgnoreCase))
             {
-                if (!excludes.Any(e => e.Matches(file)))
+                if (takesSources && !excludes.Any(e => e.Matches(file)))
                 {
                     AddSource(file);
                 }

@@ -31,8 +31,12 @@ internal sealed class SourceSet(ScanRoot root, ScanBudget budget)
             project.LanguageVersion,
             DocumentationMode.None,
             preprocessorSymbols: project.PreprocessorSymbols
-        ).WithFeatures(WithoutNullableAnalysis);
-        var key = project.LanguageVersion + "|" + string.Join('|', project.PreprocessorSymbols);
+        ).WithFeatures(
+            FileBasedApp.IsSourcePath(project.Path)
+                ? [.. WithoutNullableAnalysis, new("FileBasedProgram", "true")]
+                : WithoutNullableAnalysis
+        );
+        var key = $"{project.LanguageVersion}|{options.Features.Count}|{string.Join('|', project.PreprocessorSymbols)}";
         var all = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length + 1);
         var written = ImmutableArray.CreateBuilder<SyntaxTree>(project.Sources.Length);
         var gaps = ImmutableArray.CreateBuilder<Gap>();

@@ -92,7 +92,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
     {
         for (var i = from; i < words.Length && !CommandWords.IsSeparator(words[i]); i++)
         {
-            if (IsProject(words[i]))
+            if (IsProject(words[i]) || words[i].EndsWith(".cs", StringComparison.OrdinalIgnoreCase))
             {
                 return words[i];
             }

@@ -1,9 +1,10 @@
+using System.Text.RegularExpressions;
 using System.Xml;
 
 namespace Spof.Manifests.Scanning;
 
 /// <summary>C# programs that deploy a system instead of being a part of it: app hosts of Aspire, and apps of the AWS CDK and of Pulumi.</summary>
-internal static class ProjectPrograms
+internal static partial class ProjectPrograms
 {
     private static readonly string[] TestPackages = ["Aspire.Hosting.Testing", "Microsoft.NET.Test.Sdk", "\"xunit", "MSTest"];
 
@@ -30,7 +31,7 @@ internal static class ProjectPrograms
         if (file.Name.EndsWith(".cs", StringComparison.OrdinalIgnoreCase))
         {
             // A program in one file says in its first lines what a project file would say.
-            return TextLines.HasStart(file.Text, "#:sdk Aspire.AppHost.Sdk") ? UnreadFormat.AspireHost : null;
+            return AppHostDirective().IsMatch(file.Text) ? UnreadFormat.AspireHost : null;
         }
 
         // The tests of an app host refer to its packages too.
@@ -43,6 +44,13 @@ internal static class ProjectPrograms
                         : null
                 );
     }
+
+    /// <summary>Aspire 17 replaces the SDK with a package.</summary>
+    [GeneratedRegex(
+        @"^[ \t]*#:(sdk[ \t]+Aspire\.AppHost\.Sdk|package[ \t]+Aspire\.Hosting\.AppHost)(@|\s|$)",
+        RegexOptions.Multiline | RegexOptions.IgnoreCase
+    )]
+    private static partial Regex AppHostDirective();
 
     private static UnreadFormat? Named(ManifestFile project)
     {

@@ -351,6 +351,45 @@ public sealed class AspireSystemTests
         Assert.Equal(isProduction, scan.Basis != AnswerBasis.CodeAlone);
     }
 
+    [Theory]
+    [InlineData("#:package Aspire.Hosting.AppHost@17.0.0", "[with(capacity: 4), 1]", "desk hot")]
+    [InlineData("#:package Aspire.Hosting.AppHost", "[with(capacity: 4), 1, 2]", "hot")]
+    [InlineData("#:package Aspire.Hosting.AppHostTools", "[1]", "")]
+    public async Task A_file_based_AppHost_without_the_SDK_deploys_a_file_based_service(
+        string directive,
+        string zones,
+        string points
+    )
+    {
+        var system = new SmallSystem()
+            .File(
+                "apphost.cs",
+                $"""
+                {directive}
+                var b = DistributedApplication.CreateBuilder(args);
+                List<int> zones = {zones};
+                var desk = b.AddDotnetProject("desk", "desk.cs").WithExternalHttpEndpoints().WithReplicas(zones.Count);
+                {Hot}
+                """
+            )
+            .File(
+                "desk.cs",
+                """
+                #:sdk Microsoft.NET.Sdk.Web
+                #:package Aspire.StackExchange.Redis@*
+                var builder = WebApplication.CreateBuilder(args);
+                builder.AddRedisClient("hot");
+                var app = builder.Build();
+                app.MapGet("/", (StackExchange.Redis.IConnectionMultiplexer r) => r.GetDatabase().StringGet("k"));
+                app.Run();
+                """
+            );
+
+        var names = (await system.SinglePointsAsync()).Where(f => f.Level > FindingLevel.Note).Select(f => f.NodeName);
+
+        Assert.Equal(points, string.Join(' ', names));
+    }
+
     internal static SmallSystem Host(string code) =>
         new SmallSystem().File(
             "apphost.cs",

@@ -120,11 +120,12 @@ internal sealed partial class Interpreter
                 when ProgramSource.NameOf(TargetTypeOf(expression)).EndsWith(Collections.Dictionary, StringComparison.Ordinal) =>
                 new(new Instance(Collections.Dictionary)),
             CollectionExpressionSyntax list => ListOf(
-                list.Elements.SelectMany(element =>
-                    element is SpreadElementSyntax spread && Evaluate(spread.Expression, scope) is var all
-                        ? Collections.ItemsOf(all) ?? [UnknownOf(all)]
-                        : [Evaluate((element as ExpressionElementSyntax)?.Expression, scope)]
-                )
+                list.Elements.Where(element => element is not WithElementSyntax)
+                    .SelectMany(element =>
+                        element is SpreadElementSyntax spread && Evaluate(spread.Expression, scope) is var all
+                            ? Collections.ItemsOf(all) ?? [UnknownOf(all)]
+                            : [Evaluate((element as ExpressionElementSyntax)?.Expression, scope)]
+                    )
             ),
             ArrayCreationExpressionSyntax { Initializer: not null } or ImplicitArrayCreationExpressionSyntax => Evaluate(
                 expression.ChildNodes().OfType<InitializerExpressionSyntax>().First(),
