@@ -31,11 +31,9 @@ internal sealed class ReachedComponents(TargetGraph graph)
     /// </summary>
     public ImmutableArray<string> Missed(IEnumerable<EntryPoint> entryPoints)
     {
-        // The backends of a proxy have a known caller, even if no analyzed call selects their route.
+        // If code calls a proxy, all backends of the proxy have a known caller, even if no call selects their route.
         var routes = ProxiedCalls.RoutesByProxy(graph);
-        var reached = Follow(entryPoints.Select(e => e.ComponentId), id =>
-            GetTargets(id).Concat(routes[id].Select(r => r.PartId))
-        );
+        var reached = Follow(entryPoints.Select(e => e.ComponentId), id => GetTargets(id).Concat(GetRoutesOfCalledProxies(id)));
         return
         [
             .. graph
@@ -50,5 +48,11 @@ internal sealed class ReachedComponents(TargetGraph graph)
                 .Distinct()
                 .Order(StringComparer.Ordinal),
         ];
+
+        IEnumerable<string> GetRoutesOfCalledProxies(string id) =>
+            from call in graph.DependenciesOf(id)
+            where !call.Code.IsEmpty
+            from route in routes[graph.Find(call.Targets[0])?.PartOf ?? call.Targets[0]]
+            select route.PartId;
     }
 }
