@@ -74,7 +74,13 @@ internal sealed class NamedClients(NameMatch match, FactContext context, Cancell
                 : null;
         }
 
-        return Given(call.ArgumentList, api) is { } given ? Resolve(given) : null;
+        var given = Given(call.ArgumentList, api);
+        if (given is BaseObjectCreationExpressionSyntax settings && match.TypeOf(settings) is null or IErrorTypeSymbol)
+        {
+            given = NamedSettings.Assigned(settings, api.Address.Properties) ?? Given(settings.ArgumentList, api) ?? given;
+        }
+
+        return given is null ? null : Resolve(given);
     }
 
     /// <summary>The argument with the name of a carrier, or the first one where it may be a text.</summary>
