@@ -8,7 +8,6 @@ using Spof.Code.Mapping;
 using Spof.Code.Projects;
 using Spof.Code.References;
 using Spof.Code.Sources;
-using Spof.Libraries;
 using Spof.Text;
 using SpofAnalyzers.Code;
 
@@ -78,6 +77,13 @@ internal sealed class CodeReading
         {
             Projects = [.. _readings.Values.Select(r => Project(r, discovery)).OrderBy(p => p.Path, StringComparer.Ordinal)],
             Solutions = [.. discovery.Solutions.Select(_root.Relative)],
+            PackageCatalogues =
+            [
+                .. _readings
+                    .Values.OrderBy(r => r.File.Path, StringComparer.Ordinal)
+                    .SelectMany(r => r.Catalogues.ForManifests)
+                    .Distinct(),
+            ],
             InternalDomains = [.. _readings.Values.SelectMany(r => r.InternalDomains).Distinct().Order(StringComparer.Ordinal)],
             Findings = SharedFindings.Join(_readings.Values.SelectMany(r => r.Findings)),
             OpenFindings =

@@ -46,17 +46,15 @@ public static class ManifestReader
         // Walking a large tree takes time even if few of its files are read.
         budget.Scan.AddInput(options.Root, (long)BytesOfFolderEntry * paths.Count);
         var systemName = options.SystemName ?? new DirectoryInfo(options.Root).Name;
-        var reading = new ManifestReading(
-            new FileSet(options.Root, paths, options.MaxFileSize) { Links = links, Budget = budget },
-            options.Environment,
-            systemName
-        )
+        var files = new FileSet(options.Root, paths, options.MaxFileSize) { Links = links, Budget = budget };
+        var reading = new ManifestReading(files, options.Environment, systemName)
         {
             Stated = options.Stated,
+            Models = DeploymentModels.Read(files, options.Catalogues),
             ChecksWorkloads = options.ChecksWorkloads,
             Cancellation = cancellation,
         };
-        reading.AddGaps(gaps);
+        reading.AddGaps(gaps.Concat(reading.Models.Gaps));
 
         // On one thread: the parsers of YamlDotNet 18.1.0 share one pool of buffers, so that two of them take twice the CPU time and end no sooner.
         var owners = paths.ConvertAll(path => Classify(path, reading, Chart.IsPart(path, reading.Files) ? [] : formats));

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Spof.Libraries;
 using Spof.Text;
 using SpofAnalyzers.Connections;
 
@@ -22,6 +23,7 @@ internal static class ConnectionMap
         {
             Id = $"code:{assembly}/{connection.Name}",
             Technology = JsonNamingPolicy.CamelCase.ConvertName(connection.Server.Name),
+            CustomServer = ToCustomServer(connection.Server),
             Name = connection.Name,
             Address = AddressMap.ToCodeAddress(connection.Address, connection.Server.Text),
             Resilience = ResilienceMap.ToResilience(connection),
@@ -57,6 +59,20 @@ internal static class ConnectionMap
                 Phase = dependency.Phase & ~Phase.Startup,
             };
         }
+    }
+
+    private static CustomServer? ToCustomServer(Server server)
+    {
+        var kind = server.Kind switch
+        {
+            ServerKind.Database => ComponentKind.Database,
+            ServerKind.Cache => ComponentKind.Cache,
+            ServerKind.Broker => ComponentKind.Broker,
+            ServerKind.SearchEngine => ComponentKind.SearchEngine,
+            ServerKind.ObjectStore => ComponentKind.ObjectStore,
+            _ => ComponentKind.Workload,
+        };
+        return Server.Named(server.Name) is null ? new(server.Name, kind) : null;
     }
 
     private static Strength StrengthOf(ConnectionFact connection) =>

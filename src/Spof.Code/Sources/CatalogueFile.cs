@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis.Text;
+using Spof.Text;
 using SpofAnalyzers.Rules;
 
 namespace Spof.Code.Sources;
@@ -9,6 +10,9 @@ namespace Spof.Code.Sources;
 /// <param name="Gaps">What was not understood.</param>
 internal sealed record CatalogueFile(string Path, SourceText? Text, ImmutableArray<Gap> Gaps)
 {
+    /// <summary>The file for the manifest reader. Null unless it is in a package and has models of operators or Terraform modules.</summary>
+    public CatalogueText? ForManifests { get; init; }
+
     /// <param name="path">Full path.</param>
     /// <param name="root">The scanned root.</param>
     /// <param name="package">Id of the package that the file lies in; null for none.</param>
@@ -18,19 +22,17 @@ internal sealed record CatalogueFile(string Path, SourceText? Text, ImmutableArr
         try
         {
             var text = SourceFile.Read(path);
-            return new CatalogueFile(
-                path,
-                text,
-                [
-                    .. Catalogue
-                        .FromText(text)
-                        .Problems.Select(p => new Gap(
-                            root.At(path, p.At.Line, p.At.Column),
-                            $"Not a valid catalog{from}: {p.Reason}.",
-                            GapKind.Error
-                        )),
-                ]
-            );
+            var catalogue = Catalogue.FromText(text);
+            var gaps = catalogue.Problems.Select(problem => new Gap(
+                root.At(path, problem.At.Line, problem.At.Column),
+                CatalogueFormat.Describe(problem, package),
+                GapKind.Error
+            ));
+            var isForManifests = package is not null && catalogue.HasDeploymentModels;
+            return new CatalogueFile(path, text, [.. gaps])
+            {
+                ForManifests = isForManifests ? new(root.At(path).Path, text.ToString(), package) : null,
+            };
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
         {

@@ -11,6 +11,9 @@ namespace Spof.Code.Sources;
 internal sealed record ProjectCatalogues(IReadOnlyList<Catalogue> Catalogues, ImmutableArray<Gap> Gaps)
 {
     public static ProjectCatalogues None { get; } = new([], []);
+
+    /// <summary>The catalogs of packages that the manifest reader needs.</summary>
+    public ImmutableArray<CatalogueText> ForManifests { get; init; } = [];
 }
 
 /// <summary>
@@ -39,7 +42,10 @@ internal sealed class CatalogueFiles(ScanRoot root, Func<string, bool> isExclude
         return new ProjectCatalogues(
             Catalogue.In(files.Where(f => f.Text is not null).Select(f => (f.Path, f.Text!))),
             [.. files.SelectMany(f => f.Gaps)]
-        );
+        )
+        {
+            ForManifests = [.. files.Select(f => f.ForManifests).OfType<CatalogueText>()],
+        };
     }
 
     private static CatalogueFile Once(

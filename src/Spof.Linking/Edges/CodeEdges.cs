@@ -169,7 +169,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 
         foreach (var target in linked.Targets)
         {
-            Name(target, dependency.Technology);
+            Name(target, dependency);
             if (address.UnknownReason is { } open && endpoints == address.Endpoints)
             {
                 // The code names the service and leaves open where it runs.
@@ -267,14 +267,14 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     }
 
     /// <summary>The client's library tells what an otherwise unknown component is.</summary>
-    private void Name(string id, string technology)
+    private void Name(string id, CodeDependency client)
     {
-        if (
-            graph.Find(id) is { Kind: ComponentKind.Workload, Technology: null } component
-            && ComponentKinds.OfClient(technology) is { } known
-        )
+        var server = client.CustomServer is { } custom
+            ? (custom.Kind, custom.Product)
+            : ComponentKinds.OfClient(client.Technology);
+        if (graph.Find(id) is { Kind: ComponentKind.Workload, Technology: null } component && server is var (kind, product))
         {
-            graph.Replace(ComponentFactory.As(component, known.Kind, known.Technology));
+            graph.Replace(ComponentFactory.As(component, kind, product));
         }
     }
 

@@ -122,16 +122,19 @@ internal static class KindCatalog
         "telemetry.istio.io",
     ];
 
-    public static bool IsRead(string group, string kind) =>
+    public static bool IsRead(string group, string kind, OperatorCatalog operators) =>
         (Read.TryGetValue(kind, out var groups) && groups.Contains(group, StringComparer.Ordinal))
         || group == Dapr.DaprResources.Group
-        || OperatorCatalog.Find(group, kind) is not null;
+        || operators.Find(group, kind) is not null;
 
     /// <summary>True where some kind of the group is read.</summary>
-    public static bool ReadsGroup(string group) =>
+    public static bool ReadsGroup(string group, OperatorCatalog operators) =>
         Read.Values.Any(groups => groups.Contains(group))
         || group == Dapr.DaprResources.Group
-        || OperatorCatalog.All.Any(r => r.Group == group);
+        || operators.All.Any(r => r.Group == group);
+
+    /// <summary>Returns true for a kind that is read or ignored by its name, so that a custom operator cannot use it.</summary>
+    public static bool HasBuiltInMeaning(string kind) => Read.ContainsKey(kind) || WithoutBearing.Contains(kind);
 
     public static bool HasNoBearing(string group, string kind) =>
         WithoutBearing.Contains(kind) || ToolGroups.Contains(group, StringComparer.Ordinal);
@@ -142,7 +145,7 @@ internal static class KindCatalog
     public static bool IsHeader(string? apiVersion, string? kind) =>
         apiVersion is not null
         && kind is { Length: > 0 }
-        && (char.IsAsciiLetterUpper(kind[0]) || OperatorCatalog.Find(GroupOf(apiVersion), kind) is not null)
+        && (char.IsAsciiLetterUpper(kind[0]) || OperatorCatalog.BuiltIn.Find(GroupOf(apiVersion), kind) is not null)
         && (apiVersion.Contains('/', StringComparison.Ordinal) || apiVersion is ['v', >= '0' and <= '9', ..]);
 
     public static string GroupOf(string apiVersion) =>

@@ -49,11 +49,22 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             )
             {
                 var name = system.Length == 0 && sides.Length > 1 ? side : system;
-                var variants = new Variants(name, ownFiles[system], [.. ownRendered[system]], reading.Environment);
+                var variants = new Variants(
+                    name,
+                    ownFiles[system],
+                    [.. ownRendered[system]],
+                    reading.Environment,
+                    reading.Models.Operators
+                );
                 foreach (var content in variants.Others.Prepend(new(name, variants.Files, variants.Judged)))
                 {
                     ReadTarget(
-                        side.Length > 0 && Repeats(content, side, rendered[""]) ? content with { IsVariant = true } : content,
+                        side.Length > 0 && Repeats(content, side, rendered[""], reading.Models.Operators)
+                            ? content with
+                            {
+                                IsVariant = true,
+                            }
+                            : content,
                         reading
                     );
                 }
@@ -73,8 +84,13 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
     }
 
     /// <summary>An example or test that lies in a chart of the product, or runs what a chart or overlay of the product runs, is one more variant of it.</summary>
-    private static bool Repeats(ClusterContent content, string side, IEnumerable<RenderedDeployment> product) =>
-        new WorkloadSet(content.Objects) is var own
+    private static bool Repeats(
+        ClusterContent content,
+        string side,
+        IEnumerable<RenderedDeployment> product,
+        OperatorCatalog operators
+    ) =>
+        new WorkloadSet(content.Objects, operators) is var own
         && product.Any(d =>
             d.Workloads.Resemble(own)
             || (d is { Format: "Helm", Workloads.Count: > 0, Folder: not "" } && d.Folder == RootedPath.Folder(side))

@@ -3,7 +3,7 @@ using Spof.Manifests.Kubernetes.Deployments;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>Turns files into objects: documents, lists in them, and definitions of one object in several files put together.</summary>
-internal sealed class ObjectReader
+internal sealed class ObjectReader(OperatorCatalog operators)
 {
     private readonly Dictionary<(string Kind, string Namespace, string Name), KubernetesObject> _objects = [];
     private readonly Dictionary<(string Namespace, string Name), KubernetesObject> _controllers = [];
@@ -19,7 +19,7 @@ internal sealed class ObjectReader
         Scanning.ManifestReading reading
     )
     {
-        var reader = new ObjectReader();
+        var reader = new ObjectReader(reading.Models.Operators);
         foreach (var document in documents)
         {
             reader.AddObject(document, null, null);
@@ -65,7 +65,7 @@ internal sealed class ObjectReader
 
         var at = node.Entries.FirstOrDefault(e => e.Key == "kind").KeyAt ?? node.At;
         var group = KindCatalog.GroupOf(apiVersion!);
-        if (KindCatalog.IsRead(group, kind!))
+        if (KindCatalog.IsRead(group, kind!, operators))
         {
             Keep(node, group, kind!, at);
         }
@@ -98,7 +98,7 @@ internal sealed class ObjectReader
         {
             other.AddVariant(found);
         }
-        else if (first is not null && OperatorCatalog.Find(group, kind) is null)
+        else if (first is not null && operators.Find(group, kind) is null)
         {
             // The same object under an older API group (extensions/v1beta1 and apps/v1).
             first.AddVariant(found);

@@ -30,6 +30,9 @@ internal sealed class ObjectSet
     /// <summary>In the order of paths and positions.</summary>
     public IReadOnlyList<KubernetesObject> All { get; }
 
+    /// <summary>The operators whose resources are among the objects that are read.</summary>
+    public OperatorCatalog Operators => _reading.Models.Operators;
+
     public IReadOnlyList<KubernetesObject> OfKind(string kind) => _byKind.TryGetValue(kind, out var found) ? found : [];
 
     /// <summary>Reads each object separately, so that an internal error loses only that object.</summary>

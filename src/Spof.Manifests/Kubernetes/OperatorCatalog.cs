@@ -86,277 +86,286 @@ internal sealed record OperatorPart
 }
 
 /// <summary>The operator resources that are read.</summary>
-internal static class OperatorCatalog
+internal sealed class OperatorCatalog
 {
-    private static readonly Dictionary<(string, string), OperatorResource> Table = new OperatorResource[]
-    {
-        // https://cloudnative-pg.io: Services <name>-rw (primary), -ro (standbys), -r (any).
-        new()
-        {
-            Group = "postgresql.cnpg.io",
-            Kind = "Cluster",
-            AntiAffinity = AntiAffinityStyle.CloudNativePg,
-            StopAnnotations = [("cnpg.io/hibernation", "on"), ("cnpg.io/fencedInstances", "\"*\"")],
-            NameLabel = "cnpg.io/cluster",
-            RoleLabel = "role",
-            Parts =
-            [
-                new()
-                {
-                    Technology = "PostgreSQL",
-                    Component = ComponentKind.Database,
-                    CountPath = "instances",
-                    DefaultCount = 1,
-                    Style = ReplicationStyle.PrimaryReplica,
-                    Port = 5432,
-                    // The older minSyncReplicas gives way to availability: the operator lowers it while standbys are away.
-                    SynchronousPath = "postgresql/synchronous",
-                    Names = [("{0}-rw", Access.Both), ("{0}-ro", Access.Read), ("{0}-r", Access.Read)],
-                },
-            ],
-        },
-        // A CloudNativePG Pooler has a Service of its own name, and forwards to the Service of its type (rw by default).
-        new()
-        {
-            Group = "postgresql.cnpg.io",
-            Kind = "Pooler",
-            NameLabel = "cnpg.io/poolerName",
-            GetBackend = spec =>
-                spec.Find("cluster", "name")?.Text is { } cluster ? $"{cluster}-{spec["type"]?.Text ?? "rw"}" : null,
-            Parts =
-            [
-                new()
-                {
-                    Technology = "PgBouncer",
-                    Component = ComponentKind.LoadBalancer,
-                    CountPath = "instances",
-                    DefaultCount = 1,
-                    Style = ReplicationStyle.None,
-                    Failover = Failover.ActiveActive,
-                    Port = 5432,
-                    PodTemplatePath = "template/spec",
-                    Names = [("{0}", Access.Both)],
-                },
-            ],
-        },
-        // Zalando postgres-operator: Services <name> (master) and <name>-repl.
-        new()
-        {
-            Group = "acid.zalan.do",
-            Kind = "postgresql",
-            NameLabel = "cluster-name",
-            RoleLabel = "spilo-role",
-            Parts =
-            [
-                new()
-                {
-                    Technology = "PostgreSQL",
-                    Component = ComponentKind.Database,
-                    CountPath = "numberOfInstances",
-                    DefaultCount = 1,
-                    Style = ReplicationStyle.PrimaryReplica,
-                    Port = 5432,
-                    Names = [("{0}", Access.Both), ("{0}-repl", Access.Read), ("{0}-pooler", Access.Both)],
-                },
-            ],
-        },
-        // RabbitMQ cluster operator: Services <name> and <name>-nodes; partition handling pause_minority.
-        new()
-        {
-            Group = "rabbitmq.com",
-            Kind = "RabbitmqCluster",
-            NameLabel = "app.kubernetes.io/name",
-            Parts =
-            [
-                new()
-                {
-                    Technology = "RabbitMQ",
-                    Component = ComponentKind.Broker,
-                    CountPath = "replicas",
-                    DefaultCount = 1,
-                    Style = ReplicationStyle.Quorum,
-                    Port = 5672,
-                    Names = [("{0}", Access.Both), ("{0}-nodes", Access.Both)],
-                    PodTemplatePath = "",
-                    DataUnknown = "quorum queues and streams are replicated, but classic queues are stored on one node",
-                },
-            ],
-        },
-        // Spotahome redis-operator: Services rfs-<name> (sentinels), rfr-<name>, rfrm-<name> (master), rfrs-<name> (replicas).
-        new()
-        {
-            Group = "databases.spotahome.com",
-            Kind = "RedisFailover",
-            Parts =
-            [
-                new()
-                {
-                    Technology = "Redis",
-                    Component = ComponentKind.Cache,
-                    CountPath = "redis/replicas",
-                    DefaultCount = 3,
-                    Style = ReplicationStyle.PrimaryReplica,
-                    Port = 6379,
-                    Names =
-                    [
-                        ("rfs-{0}", Access.Both),
-                        ("rfr-{0}", Access.Both),
-                        ("rfrm-{0}", Access.Both),
-                        ("rfrs-{0}", Access.Read),
-                    ],
-                    PodTemplatePath = "redis",
-                    PodLabels =
-                    [
-                        ("app.kubernetes.io/name", "{0}"),
-                        ("app.kubernetes.io/component", "redis"),
-                        ("app.kubernetes.io/part-of", "redis-failover"),
-                    ],
-                },
-                new()
-                {
-                    Suffix = "#sentinel",
-                    Technology = "Redis Sentinel",
-                    Component = ComponentKind.Coordination,
-                    CountPath = "sentinel/replicas",
-                    DefaultCount = 3,
-                    Style = ReplicationStyle.Quorum,
-                    Port = 26379,
-                    PodTemplatePath = "sentinel",
-                    PodLabels =
-                    [
-                        ("app.kubernetes.io/name", "{0}"),
-                        ("app.kubernetes.io/component", "sentinel"),
-                        ("app.kubernetes.io/part-of", "redis-failover"),
-                    ],
-                },
-            ],
-        },
-        // Strimzi: Services <name>-kafka-bootstrap and <name>-kafka-brokers, <name>-zookeeper-client.
-        new()
-        {
-            Group = "kafka.strimzi.io",
-            Kind = "Kafka",
-            NameLabel = "strimzi.io/cluster",
-            Parts =
-            [
-                new()
-                {
-                    Technology = "Kafka",
-                    Component = ComponentKind.Broker,
-                    CountPath = "kafka/replicas",
-                    DefaultCount = 1,
-                    Style = ReplicationStyle.PrimaryReplica,
-                    Port = 9092,
-                    Names = [("{0}-kafka-bootstrap", Access.Both), ("{0}-kafka-brokers", Access.Both)],
-                    PodTemplatePath = "kafka/template/pod",
-                    DataUnknown = "each topic has its own replication factor",
-                },
-                new()
-                {
-                    Suffix = "#zookeeper",
-                    Technology = "ZooKeeper",
-                    Component = ComponentKind.Coordination,
-                    IsOptional = true,
-                    CountPath = "zookeeper/replicas",
-                    DefaultCount = 1,
-                    Style = ReplicationStyle.Quorum,
-                    Port = 2181,
-                    Names = [("{0}-zookeeper-client", Access.Both)],
-                },
-            ],
-        },
-        // Percona XtraDB Cluster: Galera, every member takes writes, a majority must be up.
-        new()
-        {
-            Group = "pxc.percona.com",
-            Kind = "PerconaXtraDBCluster",
-            AntiAffinity = AntiAffinityStyle.Percona,
-            NameLabel = "app.kubernetes.io/instance",
-            Parts =
-            [
-                new()
-                {
-                    Technology = "MySQL",
-                    Component = ComponentKind.Database,
-                    CountPath = "pxc/size",
-                    DefaultCount = 3,
-                    Style = ReplicationStyle.Quorum,
-                    Failover = Failover.ActiveActive,
-                    Port = 3306,
-                    Names =
-                    [
-                        ("{0}-pxc", Access.Both),
-                        ("{0}-haproxy", Access.Both),
-                        ("{0}-haproxy-replicas", Access.Read),
-                        ("{0}-proxysql", Access.Both),
-                    ],
-                },
-            ],
-        },
-        new()
-        {
-            Group = "psmdb.percona.com",
-            Kind = "PerconaServerMongoDB",
-            AntiAffinity = AntiAffinityStyle.Percona,
-            NameLabel = "app.kubernetes.io/instance",
-            Parts =
-            [
-                new()
-                {
-                    Technology = "MongoDB",
-                    Component = ComponentKind.Database,
-                    CountPath = "replsets[]/size",
-                    DefaultCount = 3,
-                    Style = ReplicationStyle.Quorum,
-                    Port = 27017,
-                    Names = [("{0}-rs0", Access.Both), ("{0}-mongos", Access.Both)],
-                },
-            ],
-        },
-        new()
-        {
-            Group = "mongodbcommunity.mongodb.com",
-            Kind = "MongoDBCommunity",
-            Parts =
-            [
-                new()
-                {
-                    Technology = "MongoDB",
-                    Component = ComponentKind.Database,
-                    CountPath = "members",
-                    DefaultCount = 1,
-                    Style = ReplicationStyle.Quorum,
-                    Port = 27017,
-                    Names = [("{0}-svc", Access.Both)],
-                    PodTemplatePath = "statefulSet/spec/template/spec",
-                    PodLabels = [("app", "{0}-svc")],
-                },
-            ],
-        },
-        // Elastic Cloud on Kubernetes: Service <name>-es-http.
-        new()
-        {
-            Group = "elasticsearch.k8s.elastic.co",
-            Kind = "Elasticsearch",
-            NameLabel = "elasticsearch.k8s.elastic.co/cluster-name",
-            Parts =
-            [
-                new()
-                {
-                    Technology = "Elasticsearch",
-                    Component = ComponentKind.SearchEngine,
-                    CountPath = "nodeSets[]/count",
-                    DefaultCount = 1,
-                    Style = ReplicationStyle.Quorum,
-                    Port = 9200,
-                    Names = [("{0}-es-http", Access.Both), ("{0}-es-internal-http", Access.Both)],
-                    DataUnknown = "each index has its own number of replicas",
-                },
-            ],
-        },
-    }.ToDictionary(r => (r.Group, r.Kind));
+    private readonly Dictionary<(string, string), OperatorResource> _table;
 
-    public static IEnumerable<OperatorResource> All => Table.Values;
+    private OperatorCatalog(IEnumerable<OperatorResource> resources) =>
+        _table = resources.DistinctBy(r => (r.Group, r.Kind)).ToDictionary(r => (r.Group, r.Kind));
 
-    public static OperatorResource? Find(string group, string kind) => Table.GetValueOrDefault((group, kind));
+    /// <summary>The operators that are known without a catalog.</summary>
+    public static OperatorCatalog BuiltIn { get; } =
+        new([
+            // https://cloudnative-pg.io: Services <name>-rw (primary), -ro (standbys), -r (any).
+            new()
+            {
+                Group = "postgresql.cnpg.io",
+                Kind = "Cluster",
+                AntiAffinity = AntiAffinityStyle.CloudNativePg,
+                StopAnnotations = [("cnpg.io/hibernation", "on"), ("cnpg.io/fencedInstances", "\"*\"")],
+                NameLabel = "cnpg.io/cluster",
+                RoleLabel = "role",
+                Parts =
+                [
+                    new()
+                    {
+                        Technology = "PostgreSQL",
+                        Component = ComponentKind.Database,
+                        CountPath = "instances",
+                        DefaultCount = 1,
+                        Style = ReplicationStyle.PrimaryReplica,
+                        Port = 5432,
+                        // The older minSyncReplicas gives way to availability: the operator lowers it while standbys are away.
+                        SynchronousPath = "postgresql/synchronous",
+                        Names = [("{0}-rw", Access.Both), ("{0}-ro", Access.Read), ("{0}-r", Access.Read)],
+                    },
+                ],
+            },
+            // A CloudNativePG Pooler has a Service of its own name, and forwards to the Service of its type (rw by default).
+            new()
+            {
+                Group = "postgresql.cnpg.io",
+                Kind = "Pooler",
+                NameLabel = "cnpg.io/poolerName",
+                GetBackend = spec =>
+                    spec.Find("cluster", "name")?.Text is { } cluster ? $"{cluster}-{spec["type"]?.Text ?? "rw"}" : null,
+                Parts =
+                [
+                    new()
+                    {
+                        Technology = "PgBouncer",
+                        Component = ComponentKind.LoadBalancer,
+                        CountPath = "instances",
+                        DefaultCount = 1,
+                        Style = ReplicationStyle.None,
+                        Failover = Failover.ActiveActive,
+                        Port = 5432,
+                        PodTemplatePath = "template/spec",
+                        Names = [("{0}", Access.Both)],
+                    },
+                ],
+            },
+            // Zalando postgres-operator: Services <name> (master) and <name>-repl.
+            new()
+            {
+                Group = "acid.zalan.do",
+                Kind = "postgresql",
+                NameLabel = "cluster-name",
+                RoleLabel = "spilo-role",
+                Parts =
+                [
+                    new()
+                    {
+                        Technology = "PostgreSQL",
+                        Component = ComponentKind.Database,
+                        CountPath = "numberOfInstances",
+                        DefaultCount = 1,
+                        Style = ReplicationStyle.PrimaryReplica,
+                        Port = 5432,
+                        Names = [("{0}", Access.Both), ("{0}-repl", Access.Read), ("{0}-pooler", Access.Both)],
+                    },
+                ],
+            },
+            // RabbitMQ cluster operator: Services <name> and <name>-nodes; partition handling pause_minority.
+            new()
+            {
+                Group = "rabbitmq.com",
+                Kind = "RabbitmqCluster",
+                NameLabel = "app.kubernetes.io/name",
+                Parts =
+                [
+                    new()
+                    {
+                        Technology = "RabbitMQ",
+                        Component = ComponentKind.Broker,
+                        CountPath = "replicas",
+                        DefaultCount = 1,
+                        Style = ReplicationStyle.Quorum,
+                        Port = 5672,
+                        Names = [("{0}", Access.Both), ("{0}-nodes", Access.Both)],
+                        PodTemplatePath = "",
+                        DataUnknown = "quorum queues and streams are replicated, but classic queues are stored on one node",
+                    },
+                ],
+            },
+            // Spotahome redis-operator: Services rfs-<name> (sentinels), rfr-<name>, rfrm-<name> (master), rfrs-<name> (replicas).
+            new()
+            {
+                Group = "databases.spotahome.com",
+                Kind = "RedisFailover",
+                Parts =
+                [
+                    new()
+                    {
+                        Technology = "Redis",
+                        Component = ComponentKind.Cache,
+                        CountPath = "redis/replicas",
+                        DefaultCount = 3,
+                        Style = ReplicationStyle.PrimaryReplica,
+                        Port = 6379,
+                        Names =
+                        [
+                            ("rfs-{0}", Access.Both),
+                            ("rfr-{0}", Access.Both),
+                            ("rfrm-{0}", Access.Both),
+                            ("rfrs-{0}", Access.Read),
+                        ],
+                        PodTemplatePath = "redis",
+                        PodLabels =
+                        [
+                            ("app.kubernetes.io/name", "{0}"),
+                            ("app.kubernetes.io/component", "redis"),
+                            ("app.kubernetes.io/part-of", "redis-failover"),
+                        ],
+                    },
+                    new()
+                    {
+                        Suffix = "#sentinel",
+                        Technology = "Redis Sentinel",
+                        Component = ComponentKind.Coordination,
+                        CountPath = "sentinel/replicas",
+                        DefaultCount = 3,
+                        Style = ReplicationStyle.Quorum,
+                        Port = 26379,
+                        PodTemplatePath = "sentinel",
+                        PodLabels =
+                        [
+                            ("app.kubernetes.io/name", "{0}"),
+                            ("app.kubernetes.io/component", "sentinel"),
+                            ("app.kubernetes.io/part-of", "redis-failover"),
+                        ],
+                    },
+                ],
+            },
+            // Strimzi: Services <name>-kafka-bootstrap and <name>-kafka-brokers, <name>-zookeeper-client.
+            new()
+            {
+                Group = "kafka.strimzi.io",
+                Kind = "Kafka",
+                NameLabel = "strimzi.io/cluster",
+                Parts =
+                [
+                    new()
+                    {
+                        Technology = "Kafka",
+                        Component = ComponentKind.Broker,
+                        CountPath = "kafka/replicas",
+                        DefaultCount = 1,
+                        Style = ReplicationStyle.PrimaryReplica,
+                        Port = 9092,
+                        Names = [("{0}-kafka-bootstrap", Access.Both), ("{0}-kafka-brokers", Access.Both)],
+                        PodTemplatePath = "kafka/template/pod",
+                        DataUnknown = "each topic has its own replication factor",
+                    },
+                    new()
+                    {
+                        Suffix = "#zookeeper",
+                        Technology = "ZooKeeper",
+                        Component = ComponentKind.Coordination,
+                        IsOptional = true,
+                        CountPath = "zookeeper/replicas",
+                        DefaultCount = 1,
+                        Style = ReplicationStyle.Quorum,
+                        Port = 2181,
+                        Names = [("{0}-zookeeper-client", Access.Both)],
+                    },
+                ],
+            },
+            // Percona XtraDB Cluster: Galera, every member takes writes, a majority must be up.
+            new()
+            {
+                Group = "pxc.percona.com",
+                Kind = "PerconaXtraDBCluster",
+                AntiAffinity = AntiAffinityStyle.Percona,
+                NameLabel = "app.kubernetes.io/instance",
+                Parts =
+                [
+                    new()
+                    {
+                        Technology = "MySQL",
+                        Component = ComponentKind.Database,
+                        CountPath = "pxc/size",
+                        DefaultCount = 3,
+                        Style = ReplicationStyle.Quorum,
+                        Failover = Failover.ActiveActive,
+                        Port = 3306,
+                        Names =
+                        [
+                            ("{0}-pxc", Access.Both),
+                            ("{0}-haproxy", Access.Both),
+                            ("{0}-haproxy-replicas", Access.Read),
+                            ("{0}-proxysql", Access.Both),
+                        ],
+                    },
+                ],
+            },
+            new()
+            {
+                Group = "psmdb.percona.com",
+                Kind = "PerconaServerMongoDB",
+                AntiAffinity = AntiAffinityStyle.Percona,
+                NameLabel = "app.kubernetes.io/instance",
+                Parts =
+                [
+                    new()
+                    {
+                        Technology = "MongoDB",
+                        Component = ComponentKind.Database,
+                        CountPath = "replsets[]/size",
+                        DefaultCount = 3,
+                        Style = ReplicationStyle.Quorum,
+                        Port = 27017,
+                        Names = [("{0}-rs0", Access.Both), ("{0}-mongos", Access.Both)],
+                    },
+                ],
+            },
+            new()
+            {
+                Group = "mongodbcommunity.mongodb.com",
+                Kind = "MongoDBCommunity",
+                Parts =
+                [
+                    new()
+                    {
+                        Technology = "MongoDB",
+                        Component = ComponentKind.Database,
+                        CountPath = "members",
+                        DefaultCount = 1,
+                        Style = ReplicationStyle.Quorum,
+                        Port = 27017,
+                        Names = [("{0}-svc", Access.Both)],
+                        PodTemplatePath = "statefulSet/spec/template/spec",
+                        PodLabels = [("app", "{0}-svc")],
+                    },
+                ],
+            },
+            // Elastic Cloud on Kubernetes: Service <name>-es-http.
+            new()
+            {
+                Group = "elasticsearch.k8s.elastic.co",
+                Kind = "Elasticsearch",
+                NameLabel = "elasticsearch.k8s.elastic.co/cluster-name",
+                Parts =
+                [
+                    new()
+                    {
+                        Technology = "Elasticsearch",
+                        Component = ComponentKind.SearchEngine,
+                        CountPath = "nodeSets[]/count",
+                        DefaultCount = 1,
+                        Style = ReplicationStyle.Quorum,
+                        Port = 9200,
+                        Names = [("{0}-es-http", Access.Both), ("{0}-es-internal-http", Access.Both)],
+                        DataUnknown = "each index has its own number of replicas",
+                    },
+                ],
+            },
+        ]);
+
+    public IEnumerable<OperatorResource> All => _table.Values;
+
+    /// <summary>Returns this catalog with more operators. For the same group and kind, the first added one wins.</summary>
+    public OperatorCatalog With(IEnumerable<OperatorResource> resources) => new(resources.Concat(All));
+
+    public OperatorResource? Find(string group, string kind) => _table.GetValueOrDefault((group, kind));
 }

@@ -18,7 +18,7 @@ internal sealed class OperatorReader(ObjectSet objects)
         var found = new List<(WorkloadDeclaration, IReadOnlyList<NameDeclaration>)>();
         objects.ReadEach(objects.All, resource =>
         {
-            if (OperatorCatalog.Find(resource.Group, resource.Kind) is not { } known)
+            if (objects.Operators.Find(resource.Group, resource.Kind) is not { } known)
             {
                 return;
             }

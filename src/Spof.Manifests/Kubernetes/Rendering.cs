@@ -16,6 +16,9 @@ internal sealed class Rendering(ManifestReading reading, string format, SourcePo
 
     public FileSet Files => reading.Files;
 
+    /// <summary>The operators whose resources are read.</summary>
+    public OperatorCatalog Operators => reading.Models.Operators;
+
     public Budget Budget { get; } = reading.Files.Budget.Open(start, format);
 
     public List<Gap> Gaps { get; } = [];

@@ -43,7 +43,7 @@ internal static class ManifestFiles
             .Concat(synthesised)
             .Where(f => !isExcluded(f))
             .Select(root.Relative)
-            .Where(p => include.IsEmpty || include.Match(p))
+            .Where(p => include.IsEmpty || include.Match(p) || DeploymentModels.IsCatalogue(p))
             .ToList();
         paths.Sort(StringComparer.Ordinal);
         return (paths, gaps, links);

@@ -21,6 +21,9 @@ public sealed record ManifestReaderOptions
     /// <summary>Charts, values and overlays that the user names.</summary>
     public StatedDeployments Stated { get; init; } = new();
 
+    /// <summary>The catalogs outside <see cref="Root"/>, in order of precedence. Those inside it take precedence over all of them.</summary>
+    public ImmutableArray<CatalogueText> Catalogues { get; init; } = [];
+
     /// <summary>True to make the checks of <see cref="ConceptCheck.WorkloadRule"/>.</summary>
     public bool ChecksWorkloads { get; init; }
 

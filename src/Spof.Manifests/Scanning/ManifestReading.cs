@@ -18,6 +18,9 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
     /// <summary>What the user says is deployed.</summary>
     public StatedDeployments Stated { get; init; } = new();
 
+    /// <summary>The models of operators and Terraform modules.</summary>
+    public DeploymentModels Models { get; init; } = DeploymentModels.BuiltIn;
+
     /// <summary>What the formats have found so far. Those that are read last join and complete what the others declare.</summary>
     public List<TargetDeclaration> Targets { get; } = [];
 

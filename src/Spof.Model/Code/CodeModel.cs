@@ -23,6 +23,9 @@ public sealed record CodeModel
     /// <summary>The domains that the projects list in <c>spof.internal_domains</c>.</summary>
     public ImmutableArray<string> InternalDomains { get; init; } = [];
 
+    /// <summary>The catalogs of referenced packages that have models of operators or Terraform modules.</summary>
+    public ImmutableArray<CatalogueText> PackageCatalogues { get; init; } = [];
+
     public static CodeModel Empty { get; } = new();
 }
 
@@ -164,6 +167,11 @@ public static class Technology
     public const string DaprPubSub = Dapr + "pubsub";
 }
 
+/// <summary>A server that a catalog declares.</summary>
+/// <param name="Product">The product name that reports show.</param>
+/// <param name="Kind">The kind of component that runs it.</param>
+public sealed record CustomServer(string Product, ComponentKind Kind);
+
 /// <summary>A dependency in code: a client, a connection or a registration.</summary>
 public sealed record CodeDependency
 {
@@ -172,6 +180,10 @@ public sealed record CodeDependency
 
     /// <summary>What kind of thing the client talks to, such as "http", "postgreSql" or "rabbitMq"; see <see cref="Model.Technology"/>.</summary>
     public required string Technology { get; init; }
+
+    /// <summary>The server that a custom library model declares. Null for a built-in technology.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public CustomServer? CustomServer { get; init; }
 
     /// <summary>Name of the client: typed client, named client, context type, or the containing type of an ad-hoc client.</summary>
     public required string Name { get; init; }

@@ -3,6 +3,7 @@ using Spof.Code;
 using Spof.Files;
 using Spof.Linking;
 using Spof.Manifests;
+using Spof.Tool.Settings;
 
 namespace Spof.Tool.Scanning;
 
@@ -55,12 +56,17 @@ internal static class Scan
     )
     {
         using var monitored = budget.Monitor("reading the files");
-        var manifests = Task.Run(
-            () => ManifestReader.Read(ManifestOptions(request, budget), cancellationToken),
-            cancellationToken
-        );
+        var manifestOptions = ManifestOptions(request, budget);
+        var manifests = Task.Run(() => ManifestReader.Read(manifestOptions, cancellationToken), cancellationToken);
         var code = await ReadCodeAsync(request, budget, progress, cancellationToken);
         var declared = await manifests;
+        if (!code.PackageCatalogues.IsEmpty)
+        {
+            // The packages are known only now. Few have such models, so the manifests do not wait for the code.
+            var catalogues = manifestOptions.Catalogues.AddRange(code.PackageCatalogues);
+            declared = ManifestReader.Read(manifestOptions with { Catalogues = catalogues }, cancellationToken);
+        }
+
         if (declared.UnusedStatements is [var unused, ..])
         {
             throw new UserError($"No template or AppHost in the scanned files uses '{unused}'.");
@@ -143,7 +149,23 @@ internal static class Scan
             Stated = request.Settings.Deployments,
             Include = request.Settings.Include,
             Exclude = request.Settings.Exclude,
+            Catalogues = [.. ReadParentCatalogues(request)],
         };
+
+    /// <summary>Reads the catalogs in the parent folders of the scanned folder up to the root, nearest first.</summary>
+    private static IEnumerable<CatalogueText> ReadParentCatalogues(ScanRequest request)
+    {
+        var folder = request.Folder;
+        while (folder != request.Root && Path.GetDirectoryName(folder) is { } parent)
+        {
+            folder = parent;
+            var file = Path.Combine(folder, CatalogueText.FileName);
+            if (File.Exists(file))
+            {
+                yield return new(SettingsFile.Shown(file, request.Folder), SettingsFile.Read(file, request.Root));
+            }
+        }
+    }
 
     private static CodeReaderOptions CodeOptions(ScanRequest request, ScanBudget budget) =>
         new()

@@ -181,13 +181,12 @@ internal sealed class LibraryModels
         {
             using var reader = new StreamReader(assembly.GetManifestResourceStream(name));
             var text = reader.ReadToEnd();
-            var result = JsonReader.Parse(text);
-            if (result.Root?["libraries"] is { } array)
+            if (CatalogueFormat.Parse(text, errors) is { } root)
             {
-                libraries.AddRange(LibraryReader.Read(array, text, errors));
+                libraries.AddRange(LibraryReader.Read(root, text, errors));
             }
 
-            if ((result.Error ?? errors.FirstOrDefault()) is { } error)
+            if (errors is [var error, ..])
             {
                 throw new InvalidOperationException($"{name}({error.At.Line},{error.At.Column}): {error.Reason}.");
             }

@@ -4,27 +4,11 @@ namespace Spof.Libraries;
 internal static class LibraryReader
 {
     /// <summary>Reads the libraries of a file. A library with an error is left out, and the others are kept.</summary>
-    /// <param name="libraries">The value of the <c>libraries</c> property.</param>
-    /// <param name="text">The text that the value was parsed from.</param>
+    /// <param name="root">The parsed file.</param>
+    /// <param name="text">The text of the file.</param>
     /// <param name="errors">Receives each error with its position.</param>
-    public static List<Library> Read(JsonValue libraries, string text, List<JsonError> errors)
-    {
-        if (libraries.Kind != JsonKind.Array)
-        {
-            errors.Add(new JsonError("'libraries' must be an array", libraries.At));
-        }
-
-        var results = new List<Library>();
-        foreach (var item in libraries.Items)
-        {
-            if (JsonFields.Read(item, "a library", errors, fields => ReadLibrary(fields, text)) is { } library)
-            {
-                results.Add(library);
-            }
-        }
-
-        return results;
-    }
+    public static List<Library> Read(JsonValue root, string text, List<JsonError> errors) =>
+        CatalogueFormat.ReadModels(root, "libraries", errors, fields => ReadLibrary(fields, text));
 
     /// <summary>Reads members that are written as <c>"Type.Member"</c>, as <c>{ "type": …, "name": … }</c>, or as an array of these.</summary>
     public static MemberGroup[] ReadMembers(JsonFields fields, string name)

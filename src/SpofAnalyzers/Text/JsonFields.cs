@@ -67,6 +67,18 @@ internal sealed class JsonFields
             var single => [single],
         };
 
+    /// <summary>Returns the members of a property that holds an object with arbitrary keys.</summary>
+    public IReadOnlyList<JsonMember> GetMembers(string name)
+    {
+        var value = Get(name);
+        if (value is { Kind: not JsonKind.Object })
+        {
+            Report($"'{name}' must be an object", value);
+        }
+
+        return value?.Members ?? [];
+    }
+
     /// <summary>Returns a non-empty string, or null if the property is absent.</summary>
     public string? GetString(string name) => Get(name) is { } value ? ReadString(value, name) : null;
 

@@ -18,7 +18,10 @@ internal sealed class Repository : IDisposable
 
     private static readonly ImmutableArray<MetadataReference> Framework =
     [
-        .. Bag.Where(p => p.Contains("Microsoft.NETCore.App.Ref", StringComparison.Ordinal))
+        .. Bag.Where(p =>
+                p.Contains("Microsoft.NETCore.App.Ref", StringComparison.Ordinal)
+                || p.EndsWith("Microsoft.Extensions.DependencyInjection.Abstractions.dll", StringComparison.Ordinal)
+            )
             .Select(p => MetadataReference.CreateFromFile(p)),
     ];
 

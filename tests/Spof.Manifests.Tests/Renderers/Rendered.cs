@@ -62,7 +62,7 @@ internal sealed record Rendered(List<Value> Objects, List<Gap> Gaps)
     private static Value ById(List<Value> objects) =>
         Value.MapOf(
             objects
-                .Where(o => KindCatalog.IsRead(o.Group, o.ObjectKind))
+                .Where(o => KindCatalog.IsRead(o.Group, o.ObjectKind, OperatorCatalog.BuiltIn))
                 .Select(o => ($"{o.ObjectKind}:{o.Namespace}:{o.Name}", o))
         );
 

@@ -418,7 +418,7 @@ internal sealed class TerraformModule : Evaluator
             }
         }
 
-        var source = folder is null ? PublicModules.OfTerraform(named) : _sources.Open(folder, Evaluation);
+        var source = folder is null ? _sources.FindModel(named) : _sources.Open(folder, Evaluation);
         source = folder is null && inputs["create"]?.Data is false ? new("", [], null) : source;
         if (source is null)
         {

@@ -24,6 +24,11 @@ internal sealed class TerraformSources
         _plans = [.. files.Select(f => f.Path).Where(path => !IsSource(path))];
     }
 
+    /// <summary>Returns the custom or built-in model of a module that is not in the scanned files, or null if there is none.</summary>
+    public HclBlock? FindModel(string source) =>
+        _reading.Models.TerraformModules.FirstOrDefault(model => model.Matches(source))?.Body
+        ?? PublicModules.OfTerraform(source);
+
     public static bool IsSource(string path) => Array.Exists(Endings, ending => path.EndsWith(ending, StringComparison.Ordinal));
 
     /// <summary>A workspace is taken to be called like the variant; null for the default, and for a plan, which does not tell it.</summary>

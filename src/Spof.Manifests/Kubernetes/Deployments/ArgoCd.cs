@@ -94,7 +94,7 @@ internal static partial class ArgoCd
         var plain =
             folder is null || KustomizeBuild.FileIn(folder, files) is not null
                 ? null
-                : ManifestsIn(folder, source["directory"], files);
+                : ManifestsIn(folder, source["directory"], rendering);
         if (folder is null || plain is [])
         {
             return null;
@@ -128,8 +128,9 @@ internal static partial class ArgoCd
             };
 
     /// <summary>Plain manifests, relative to their folder. None where they hold no workload, or patterns choose among them: those are read as they lie.</summary>
-    private static string[] ManifestsIn(string folder, Value options, FileSet files)
+    private static string[] ManifestsIn(string folder, Value options, Rendering rendering)
     {
+        var files = rendering.Files;
         string[] paths =
         [
             .. files
@@ -138,7 +139,7 @@ internal static partial class ArgoCd
         ];
         return
             options["include"].Or(options["exclude"]).IsNull
-            && new WorkloadSet(paths.SelectMany(path => files.Open(path)?.Yaml.Documents ?? [])).Count > 0
+            && new WorkloadSet(paths.SelectMany(path => files.Open(path)?.Yaml.Documents ?? []), rendering.Operators).Count > 0
             ? [.. paths.Select(path => path[RootedPath.Join(folder, "").Length..])]
             : [];
     }

@@ -27,7 +27,7 @@ internal sealed class RenderedDeployment
         [
             .. objects.Where(o => !KindCatalog.HasNoBearing(o.Group, o.ObjectKind)).Select(o => YamlConversion.ToYaml(o, at)),
         ];
-        Workloads = new(Objects);
+        Workloads = new(Objects, rendering.Operators);
     }
 
     public string Format { get; }
@@ -104,7 +104,7 @@ internal sealed class WorkloadSet
 {
     private readonly HashSet<string> _ownImages;
 
-    public WorkloadSet(IEnumerable<YamlNode> objects)
+    public WorkloadSet(IEnumerable<YamlNode> objects, OperatorCatalog operators)
     {
         var all = objects
             .Where(o =>
@@ -112,7 +112,7 @@ internal sealed class WorkloadSet
                 && (
                     ObjectReader.IsController(kind)
                     || kind == "CronJob"
-                    || OperatorCatalog.Find(KindCatalog.GroupOf(o["apiVersion"]?.Text ?? ""), kind) is not null
+                    || operators.Find(KindCatalog.GroupOf(o["apiVersion"]?.Text ?? ""), kind) is not null
                 )
             )
             .ToList();

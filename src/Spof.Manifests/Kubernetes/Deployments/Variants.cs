@@ -33,11 +33,19 @@ internal sealed class Variants
     private const int NoEnvironment = 10;
 
     private readonly string _asked;
+    private readonly OperatorCatalog _operators;
     private readonly HashSet<RenderedDeployment> _services;
     private readonly HashSet<string> _ids = [];
 
-    public Variants(string system, IEnumerable<ManifestFile> plain, IReadOnlyList<RenderedDeployment> rendered, string asked)
+    public Variants(
+        string system,
+        IEnumerable<ManifestFile> plain,
+        IReadOnlyList<RenderedDeployment> rendered,
+        string asked,
+        OperatorCatalog operators
+    )
     {
+        _operators = operators;
         _asked = asked;
         Files = [.. plain];
         _services = [.. rendered.Where(d => d.Choice == Choice.Convention).GroupBy(d => d.Folder).SelectMany(ServicesOf)];
@@ -167,7 +175,7 @@ internal sealed class Variants
     /// <summary>Plain manifests of the same workloads are judged where nothing speaks for the rendered ones: those are of another environment, fewer, or broken.</summary>
     private void ChooseAgainst(IGrouping<string, ManifestFile> folder, List<RenderedDeployment> rendered)
     {
-        var workloads = new WorkloadSet(folder.SelectMany(f => f.Yaml.Documents));
+        var workloads = new WorkloadSet(folder.SelectMany(f => f.Yaml.Documents), _operators);
         var rivals = Judged.FindAll(d => d.Workloads.Resemble(workloads));
         var isAsked = EnvironmentNames.NameIn(folder.Key, _asked) is { } name && EnvironmentNames.AreSame(name, _asked);
         var isBetter = isAsked || Judged.Sum(j => j.Workloads.Count) < workloads.Count;
@@ -185,9 +193,11 @@ internal sealed class Variants
         // A program that only the plain manifests run is judged in any case: with the rendered ones, where files of its own hold it.
         var known = rendered.ConvertAll(d => d.Workloads);
         var own = folder
-            .Where(f => new WorkloadSet(f.Yaml.Documents) is var held && !rivals.Exists(r => r.Workloads.Resemble(held)))
+            .Where(f =>
+                new WorkloadSet(f.Yaml.Documents, _operators) is var held && !rivals.Exists(r => r.Workloads.Resemble(held))
+            )
             .ToHashSet();
-        var stays = new WorkloadSet(own.SelectMany(f => f.Yaml.Documents)).RunsMoreThan(known);
+        var stays = new WorkloadSet(own.SelectMany(f => f.Yaml.Documents), _operators).RunsMoreThan(known);
         Files.RemoveAll(f => f.Folder == folder.Key && !(stays && own.Contains(f)));
         Others.Add(
             new(folder.Key.Length == 0 ? "." : folder.Key, [.. folder], [])
@@ -201,7 +211,7 @@ internal sealed class Variants
     private ClusterContent Named(string system, string name, List<RenderedDeployment> own)
     {
         var files = Files.FindAll(f =>
-            new WorkloadSet(f.Yaml.Documents) is var plain && !own.Exists(d => d.Workloads.Resemble(plain))
+            new WorkloadSet(f.Yaml.Documents, _operators) is var plain && !own.Exists(d => d.Workloads.Resemble(plain))
         );
         var beside = Judged.Where(j => (j.Variant is null || DistanceOf(j) == DistanceOf(own[0])) && !own.Exists(j.Excludes));
         return new(name, files, [.. own, .. beside])

@@ -35,8 +35,9 @@ internal static class BuiltInObjects
         "openshift.io",
     ];
 
+    /// <param name="operators">The operators whose API groups the cluster is assumed to serve.</param>
     /// <param name="tell">Takes what is assumed of an extension that a template asks for.</param>
-    public static Value Capabilities(Action<string, GapKind> tell) =>
+    public static Value Capabilities(OperatorCatalog operators, Action<string, GapKind> tell) =>
         Value.MapOf(
             (
                 "KubeVersion",
@@ -56,13 +57,13 @@ internal static class BuiltInObjects
                 {
                     ["v1"] = "v1",
                     Methods = (name, arguments) =>
-                        (name, arguments) is ("Has", [{ Text: { } asked }]) ? Serves(asked, tell) : default(Value),
+                        (name, arguments) is ("Has", [{ Text: { } asked }]) ? Serves(asked, operators, tell) : default(Value),
                 }
             )
         );
 
     /// <summary>An operator whose objects are read is taken to be there: a chart has them to be used.</summary>
-    private static bool Serves(string api, Action<string, GapKind> tell)
+    private static bool Serves(string api, OperatorCatalog operators, Action<string, GapKind> tell)
     {
         var group = api.Split('/')[0];
         if (!group.Contains('.') || ApiVersions.Contains(group + "/v1"))
@@ -71,7 +72,7 @@ internal static class BuiltInObjects
         }
 
         var hasBearing = !GroupsWithoutBearing.Any(ending => group.EndsWith(ending, StringComparison.Ordinal));
-        var isThere = hasBearing && KindCatalog.ReadsGroup(group);
+        var isThere = hasBearing && KindCatalog.ReadsGroup(group, operators);
         tell(
             isThere
                 ? $"the cluster is assumed to serve the API '{group}', which this template checks for"

@@ -88,7 +88,9 @@ internal sealed partial class HelmRenderer(HelmRelease release, Rendering render
             ("Release", BuiltInObjects.Release(release)),
             (
                 "Capabilities",
-                BuiltInObjects.Capabilities((assumed, kind) => _assumed.Add(new(_engine.At, $"Helm: {assumed}.", kind)))
+                BuiltInObjects.Capabilities(rendering.Operators, (assumed, kind) =>
+                    _assumed.Add(new(_engine.At, $"Helm: {assumed}.", kind))
+                )
             ),
             ("Files", BuiltInObjects.Files(chart, rendering.Budget)),
             (

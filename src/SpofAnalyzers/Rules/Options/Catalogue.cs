@@ -10,7 +10,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class Catalogue
 {
     /// <summary>Name of the file, and the end of its name where a package ships several: <c>Contoso.spof.catalogue.json</c>.</summary>
-    public const string FileName = "spof.catalogue.json";
+    public const string FileName = CatalogueFormat.FileName;
 
     private static readonly ConditionalWeakTable<SourceText, Catalogue> Read = new();
 
@@ -23,14 +23,11 @@ internal sealed class Catalogue
 
     private Catalogue(string text)
     {
-        var result = JsonReader.Parse(text);
-        if (result.Error is { } error)
+        if (CatalogueFormat.Parse(text, _problems) is { } root)
         {
-            _problems.Add(error);
-        }
-        else
-        {
-            Topics(result.Root!, text);
+            Topics(root);
+            _libraries.AddRange(LibraryReader.Read(root, text, _problems));
+            HasDeploymentModels = (root[CatalogueFormat.Operators] ?? root[CatalogueFormat.TerraformModules]) is not null;
         }
     }
 
@@ -49,8 +46,11 @@ internal sealed class Catalogue
     /// <summary>The library models that have no error.</summary>
     public IReadOnlyList<Library> Libraries => _libraries;
 
+    /// <summary>True if the file has models of operators or Terraform modules, which only the manifest reader uses.</summary>
+    public bool HasDeploymentModels { get; }
+
     /// <summary>What was not understood, each with its place.</summary>
-    public IReadOnlyList<JsonError> Problems => _problems;
+    public IReadOnlyList<JsonError> Problems => [.. _problems.OrderBy(problem => problem.At.Offset)];
 
     public static bool IsCatalogue(string path)
     {
@@ -75,9 +75,9 @@ internal sealed class Catalogue
                 .Select(f => FromText(f.Text)),
         ];
 
-    private void Topics(JsonValue root, string text)
+    private void Topics(JsonValue root)
     {
-        foreach (var member in Members(root, "the document"))
+        foreach (var member in root.Members)
         {
             switch (member.Name)
             {
@@ -96,15 +96,6 @@ internal sealed class Catalogue
                     break;
                 case "stateTypes":
                     StateTypes(member.Value);
-                    break;
-                case "libraries":
-                    _libraries.AddRange(LibraryReader.Read(member.Value, text, _problems));
-                    break;
-                // An editor that completes the file needs it.
-                case "$schema":
-                    break;
-                default:
-                    Unknown(member);
                     break;
             }
         }

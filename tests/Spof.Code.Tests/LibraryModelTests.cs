@@ -1,0 +1,195 @@
+using Spof.Code.Tests.Harness;
+using Spof.Model;
+
+namespace Spof.Code.Tests;
+
+/// <summary>Library models in catalog files, shown with the Temporal example of <c>docs/models.md</c>.</summary>
+public sealed class LibraryModelTests
+{
+    /// <summary>The part of the API of Temporalio 1.22 that the tests use. The real package is too large for a test.</summary>
+    private const string FakeSdk = """
+        namespace Temporalio.Activities { public sealed class ActivityAttribute : System.Attribute; }
+        namespace Temporalio.Exceptions { public class RpcException : System.Exception; }
+        namespace Temporalio.Client
+        {
+            using System.Collections.Generic;
+            using System.Threading.Tasks;
+            public class WorkflowOptions(string id, string taskQueue);
+            public class TemporalClientConnectOptions
+            {
+                public TemporalClientConnectOptions() { }
+                public TemporalClientConnectOptions(string targetHost) { }
+                public string TargetHost { get; set; }
+            }
+            public interface ITemporalClient
+            {
+                Task StartWorkflowAsync(string workflow, IReadOnlyCollection<object> args, WorkflowOptions options);
+            }
+            public class TemporalClient : ITemporalClient
+            {
+                public static TemporalClient CreateLazy(TemporalClientConnectOptions options) => null;
+                public Task StartWorkflowAsync(string workflow, IReadOnlyCollection<object> args, WorkflowOptions options) => null;
+            }
+        }
+        namespace Temporalio.Extensions.Hosting
+        {
+            using Microsoft.Extensions.DependencyInjection;
+            public interface IWorkerBuilder;
+            public static class Setup
+            {
+                public static object AddTemporalClient(this IServiceCollection services, string clientTargetHost = null) => null;
+                public static IWorkerBuilder AddHostedTemporalWorker(this IServiceCollection services, string taskQueue) => null;
+                public static IWorkerBuilder AddScopedActivities<T>(this IWorkerBuilder builder) => null;
+            }
+        }
+        """;
+
+    private const string Package = "Temporalio.Extensions.Hosting";
+    private const string Catalogue = "spof.catalogue.json";
+    private const string PackageCatalogue = "temporalio.extensions.hosting/1.22.0/spof/Temporal.spof.catalogue.json";
+    private const string Registration = """AddTemporalClient(builder.Configuration["Temporal:Host"])""";
+
+    private static Repository CreateShop(bool isRestored = true, string? program = null)
+    {
+        var shop = new Repository()
+            .With(
+                "Shop/Shop.csproj",
+                $"""
+                <Project Sdk="Microsoft.NET.Sdk.Web">
+                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <ItemGroup><PackageReference Include="{Package}" Version="1.22.0" /></ItemGroup>
+                </Project>
+                """
+            )
+            .With("Shop/Program.cs", program ?? ModelsPage.TemporalProgram);
+        return isRestored ? shop.WithPackage(Package, "1.22.0", FakeSdk) : shop;
+    }
+
+    private static string ReplaceRegistration(string call)
+    {
+        Assert.Contains(Registration, ModelsPage.TemporalProgram, StringComparison.Ordinal);
+        return ModelsPage.TemporalProgram.Replace(Registration, call, StringComparison.Ordinal);
+    }
+
+    private static CodeDependency? FindTemporal(CodeModel model) =>
+        model.Projects.Single().Dependencies.SingleOrDefault(dependency => dependency.Technology == "temporal");
+
+    /// <summary>Lists the technologies that the entry point requires, in alphabetical order.</summary>
+    private static string ListRequired(CodeModel model, Func<ProgramEntry, bool> isEntry)
+    {
+        var project = model.Projects.Single();
+        var required = Assert.Single(project.Entries, entry => isEntry(entry)).Needs.Where(need => need.Level == NeedLevel.Hard);
+        return string.Join(
+            ' ',
+            required
+                .Select(need => project.Dependencies.Single(d => d.Id == need.Dependency).Technology)
+                .Distinct()
+                .Order(StringComparer.Ordinal)
+        );
+    }
+
+    private static bool IsOrderRoute(ProgramEntry entry) => entry.Name == "POST /orders/{id}";
+
+    [Fact]
+    public async Task Without_a_model_the_client_is_not_found()
+    {
+        using var shop = CreateShop();
+
+        Assert.Null(FindTemporal(await shop.ReadAsync()));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Only_the_route_that_calls_the_client_requires_its_server(bool isRestored)
+    {
+        using var shop = CreateShop(isRestored).With(Catalogue, ModelsPage.TemporalModel);
+
+        var model = await shop.ReadAsync();
+
+        Assert.DoesNotContain(model.Gaps, gap => gap.IsError);
+        Assert.Equal("Temporal:Host", FindTemporal(model)?.Address.Key);
+        Assert.Equal(new CustomServer("Temporal", ComponentKind.Workload), FindTemporal(model)?.CustomServer);
+        Assert.Equal("temporal", ListRequired(model, IsOrderRoute));
+        Assert.Equal("", ListRequired(model, entry => entry.Name == "GET /version"));
+    }
+
+    [Theory]
+    [InlineData("new TemporalClientConnectOptions(ADDRESS)", true)]
+    [InlineData("new TemporalClientConnectOptions(ADDRESS)", false)]
+    [InlineData("new(ADDRESS)", true)]
+    [InlineData("new(ADDRESS)", false)]
+    [InlineData("new() { TargetHost = ADDRESS }", true)]
+    [InlineData("new() { TargetHost = ADDRESS }", false)]
+    public async Task The_address_is_followed_into_nested_settings(string options, bool isRestored)
+    {
+        options = options.Replace("ADDRESS", """builder.Configuration["Workflows"]""", StringComparison.Ordinal);
+        var program = ReplaceRegistration($"AddSingleton<ITemporalClient>(_ => TemporalClient.CreateLazy({options}))");
+        using var shop = CreateShop(isRestored, program).With(Catalogue, ModelsPage.TemporalModel);
+
+        var model = await shop.ReadAsync();
+
+        Assert.Equal("Workflows", FindTemporal(model)?.Address.Key);
+        Assert.Equal("temporal", ListRequired(model, IsOrderRoute));
+    }
+
+    [Theory]
+    [InlineData("10.20.4.17:7233", 1)]
+    [InlineData("workflows:7233", 0)]
+    public async Task Rules_use_the_model(string address, int findings)
+    {
+        using var shop = CreateShop(program: ReplaceRegistration($"AddTemporalClient(\"{address}\")"))
+            .With(Catalogue, ModelsPage.TemporalModel);
+
+        Assert.Equal(findings, (await shop.ReadAsync()).Findings.Count(finding => finding.RuleId == "SPOF1002"));
+    }
+
+    [Fact]
+    public async Task A_package_can_ship_its_own_model()
+    {
+        using var shop = CreateShop().WithPackageFile(PackageCatalogue, ModelsPage.TemporalModel);
+
+        var model = await shop.ReadAsync();
+
+        Assert.Equal("temporal", ListRequired(model, IsOrderRoute));
+        Assert.Empty(model.PackageCatalogues);
+    }
+
+    [Fact]
+    public async Task Deployment_models_of_a_package_are_passed_on_also_from_the_cache()
+    {
+        using var shop = CreateShop().WithPackageFile(PackageCatalogue, ModelsPage.OperatorModel);
+
+        for (var run = 0; run < 2; run++)
+        {
+            var catalogue = Assert.Single((await shop.ReadAsync(cache: shop.Outside)).PackageCatalogues);
+            Assert.Equal((ModelsPage.OperatorModel, Package), (catalogue.Text, catalogue.Package));
+        }
+    }
+
+    [Fact]
+    public async Task A_model_of_another_folder_does_not_apply()
+    {
+        using var shop = CreateShop().With("Other/" + Catalogue, ModelsPage.TemporalModel);
+
+        Assert.Null(FindTemporal(await shop.ReadAsync()));
+    }
+
+    [Fact]
+    public async Task A_mistake_is_an_error_with_its_line_and_the_other_models_apply()
+    {
+        var text = ModelsPage.TemporalModel.Replace(
+            "\"libraries\": [",
+            "\"libraries\": [\n{ \"server\": \"Postgres\" },",
+            StringComparison.Ordinal
+        );
+        using var shop = CreateShop().With(Catalogue, text);
+
+        var model = await shop.ReadAsync();
+
+        var gap = Assert.Single(model.Gaps, gap => gap.IsError);
+        Assert.Equal((Catalogue, 3), (gap.At.Path, gap.At.Line));
+        Assert.Contains("'Postgres' is not a built-in server", gap.Reason, StringComparison.Ordinal);
+        Assert.NotNull(FindTemporal(model));
+    }
+}
