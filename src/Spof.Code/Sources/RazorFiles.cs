@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis.CSharp;
 using Spof.Code.Projects;
-using Spof.Text;
 
 namespace Spof.Code.Sources;
 
