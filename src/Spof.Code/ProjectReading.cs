@@ -123,6 +123,7 @@ internal sealed class ProjectReading(ProjectFile file)
         {
             PackagesReferenced = References.PackagesReferenced,
             MajorsAskedFor = References.MajorsAskedFor,
+            WrittenTrees = Sources.Written.ToHashSet(),
         };
         Facts = FactExtractor.Extract(context, Sources.Written, cancellationToken);
         State = FactMap.StateOf(Facts, File);

@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Clients;
 /// What happens when a call fails. A call that fails its own method may still be caught where that method is called, and a call may be
 /// made only where another one has failed. All calls are added first, because each may stand in for any other.
 /// </summary>
-internal sealed class CallSurroundings(FactContext context, CallerSearch callers, CancellationToken cancellationToken)
+internal sealed class CallSurroundings(FactContext context, CancellationToken cancellationToken)
 {
     private const int MaxCallerHops = 2;
 
@@ -52,7 +52,7 @@ internal sealed class CallSurroundings(FactContext context, CallerSearch callers
             IsLimited = site.IsLimited || contexts.All(c => c.IsLimited),
             IsAlternative = own.Count == 0,
             AlternativeOf = own.Count == 0 ? [.. firsts.SelectMany(f => f!).Distinct()] : [],
-            Phase = CodePhase.InHostedType(call, method => callers.CallersOfMethod(method, cancellationToken)),
+            Phase = CodePhase.InHostedType(call, method => Callers.Get(context).FindInvocations(method, cancellationToken)),
         };
     }
 
@@ -101,8 +101,9 @@ internal sealed class CallSurroundings(FactContext context, CallerSearch callers
         var key = (method.OriginalDefinition, failure, hops);
         return _ofCallers.GetOrAdd(key, _ =>
             [
-                .. callers
-                    .CallersOfMethod(method, cancellationToken)
+                .. Callers
+                    .Get(context)
+                    .FindInvocations(method, cancellationToken)
                     .SelectMany(c => ContextsOfCall(c, failure, hops).Select(o => (c, o))),
             ]
         );

@@ -18,7 +18,7 @@ internal sealed partial class ClientIndex
 
         foreach (var draft in OfOrigin(ClientOrigin.OriginOfValue(client, _context, _cancellationToken)))
         {
-            new ClientSetup(_context, _callers, _cancellationToken).Read(draft, assignment);
+            new ClientSetup(_context, _cancellationToken).Read(draft, assignment);
         }
     }
 
@@ -58,7 +58,7 @@ internal sealed partial class ClientIndex
                 }
         )
         {
-            foreach (var caller in _callers.CallersOfMethod(method, _cancellationToken))
+            foreach (var caller in Callers.Get(_context).FindInvocations(method, _cancellationToken))
             {
                 drafts.AddRange(
                     OfOrigin(ClientOrigin.OriginOfValue(caller.Arguments.Argument(parameter.Name), _context, _cancellationToken))
@@ -138,7 +138,7 @@ internal sealed partial class ClientIndex
                     .ToList();
                 var isUnsafe = !attributes.Exists(a => a is "GetAttribute" or "HeadAttribute" or "OptionsAttribute");
                 var failure = Failure.OfRefit(_context, _cancellationToken);
-                foreach (var call in _callers.CallersOfMethod(method, _cancellationToken))
+                foreach (var call in Callers.Get(_context).FindInvocations(method, _cancellationToken))
                 {
                     var outcome =
                         failure == Failure.Wrapped && ReturnsFailure(call) ? CallOutcome.Unknown : CallOutcome.Propagates;
@@ -152,7 +152,7 @@ internal sealed partial class ClientIndex
     /// <summary>Finds out what happens when each call fails, and which calls stand in for which.</summary>
     private void Surround()
     {
-        var surroundings = new CallSurroundings(_context, _callers, _cancellationToken);
+        var surroundings = new CallSurroundings(_context, _cancellationToken);
         foreach (var (draft, index, call) in _calls.Where(c => !c.Draft.IsTakenOver))
         {
             surroundings.AddPlace(call, draft.Calls[index]);

@@ -21,7 +21,7 @@ internal sealed partial class ClientIndex
         var first = method.TypeArguments.FirstOrDefault() is { } argument
             ? context.Arguments.ArgumentOfTypeParameter(argument)
             : null;
-        var setup = new ClientSetup(context, _callers, _cancellationToken);
+        var setup = new ClientSetup(context, _cancellationToken);
         if (method.Name == "AddHttpClient" && _context.Is(type, FactoryExtensions))
         {
             var name = call.Arguments.Argument("name");

@@ -12,7 +12,6 @@ internal sealed partial class ClientIndex
     private readonly IReadOnlyList<SyntaxTree> _trees;
     private readonly CancellationToken _cancellationToken;
     private readonly SourceBodies _sources;
-    private readonly CallerSearch _callers;
     private readonly SetupPaths _paths;
     private readonly List<ClientDraft> _drafts = [];
     private readonly Dictionary<string, ClientDraft> _byName = new(StringComparer.Ordinal);
@@ -31,8 +30,7 @@ internal sealed partial class ClientIndex
         _trees = trees;
         _cancellationToken = cancellationToken;
         _sources = SourceBodies.BodiesInCompilation(context);
-        _callers = new CallerSearch(context, trees);
-        _paths = new SetupPaths(context, _callers, cancellationToken);
+        _paths = new SetupPaths(context, cancellationToken);
         _names = NameMatch.MatchInContext(context, cancellationToken);
     }
 
@@ -71,7 +69,7 @@ internal sealed partial class ClientIndex
 
     /// <summary>What every client of the factory gets.</summary>
     public ClientDefaults ReadDefaults() =>
-        ResilienceDefaults.DefaultsInCompilation(_context, _trees, _callers, _paths, _cancellationToken);
+        ResilienceDefaults.DefaultsInCompilation(_context, _trees, _paths, _cancellationToken);
 
     /// <param name="positions">Where names stand that are looked at.</param>
     /// <param name="visit">Reads what is bound there.</param>

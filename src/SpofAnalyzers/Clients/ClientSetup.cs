@@ -3,7 +3,7 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Clients;
 
 /// <summary>Reads what configuration delegates and builder chains say about one client into its draft.</summary>
-internal sealed class ClientSetup(FactContext context, CallerSearch callers, CancellationToken cancellationToken)
+internal sealed class ClientSetup(FactContext context, CancellationToken cancellationToken)
 {
     private const string GrpcOptions = "Grpc.Net.ClientFactory.GrpcClientFactoryOptions";
 
@@ -13,7 +13,7 @@ internal sealed class ClientSetup(FactContext context, CallerSearch callers, Can
     public void Read(ClientDraft draft, IInvocationOperation registration)
     {
         ReadDelegates(draft, registration);
-        foreach (var member in BuilderChain.Members(registration, context, callers, cancellationToken))
+        foreach (var member in BuilderChain.Members(registration, context, cancellationToken))
         {
             if (!draft.IsDevelopmentOnly && DevelopmentOnly.Covers(member.Call))
             {

@@ -52,7 +52,7 @@ internal static class HttpFacts
         {
             if (slot.Clients is null)
             {
-                SyntaxTree[] trees = [.. context.Compilation.SyntaxTrees.Where(IsWritten)];
+                SyntaxTree[] trees = [.. context.Compilation.SyntaxTrees.Where(context.IsWritten)];
                 slot.Clients = SetOf(
                     new ClientIndex(context, trees, cancellationToken).Build(withLibraries: false),
                     context,
@@ -66,15 +66,6 @@ internal static class HttpFacts
 
     private static ClientSet SetOf(Extracted<ClientFact> clients, FactContext context, IReadOnlyList<SyntaxTree> trees) =>
         new([.. clients.Facts.Where(c => c.IsJudged)], token => new ClientIndex(context, trees, token).ReadDefaults());
-
-    private static bool IsWritten(SyntaxTree tree)
-    {
-        var path = tree.FilePath;
-        return !path.EndsWith(".g.cs", StringComparison.OrdinalIgnoreCase)
-            && !path.EndsWith(".designer.cs", StringComparison.OrdinalIgnoreCase)
-            && !path.EndsWith(".generated.cs", StringComparison.OrdinalIgnoreCase)
-            && !path.EndsWith(".g.i.cs", StringComparison.OrdinalIgnoreCase);
-    }
 
     /// <summary>Filled under its lock, so that a cancelled search leaves it empty and the next one starts again.</summary>
     private sealed class Slot

@@ -8,6 +8,8 @@ namespace SpofAnalyzers.Code;
 /// </summary>
 internal sealed class FactContext
 {
+    private static readonly string[] GeneratedSuffixes = [".g.cs", ".designer.cs", ".generated.cs", ".g.i.cs"];
+
     private readonly ConcurrentDictionary<string, INamedTypeSymbol?> _types = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<Type, object> _caches = new();
     private readonly ConcurrentDictionary<SyntaxTree, SemanticModel> _models = new();
@@ -73,6 +75,15 @@ internal sealed class FactContext
 
     /// <summary>Packages that are not at hand, so that the compilation has another version in their place, with the major version that the project asks for.</summary>
     public IReadOnlyList<(string Id, int Major)> MajorsAskedFor { get; init; } = [];
+
+    /// <summary>The files of the compilation that are not generated. If null, the file name decides.</summary>
+    public ISet<SyntaxTree>? WrittenTrees { get; init; }
+
+    /// <summary>Returns false for a generated file, which contains no facts.</summary>
+    public bool IsWritten(SyntaxTree tree) =>
+        _whole.WrittenTrees is { } written && Compilation.ContainsSyntaxTree(tree)
+            ? written.Contains(tree)
+            : !Array.Exists(GeneratedSuffixes, suffix => tree.FilePath.EndsWith(suffix, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>The major version of a library that the program runs with: that of its package, or of one of its family (<c>Npgsql.DependencyInjection</c>).</summary>
     public int MajorOf(IAssemblySymbol library) =>

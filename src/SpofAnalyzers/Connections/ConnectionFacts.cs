@@ -12,7 +12,7 @@ internal static class ConnectionFacts
     )
     {
         var facts = new List<ConnectionFact>();
-        var paths = new SetupPaths(context, new CallerSearch(context, trees), cancellationToken);
+        var paths = new SetupPaths(context, cancellationToken);
         var candidates = 0;
         var bound = 0;
         var matched = 0;
@@ -78,9 +78,7 @@ internal static class ConnectionFacts
             return [fact];
         }
 
-        var calls = MethodCalls
-            .CallsInCompilation(context)
-            .All(method.MethodKind == MethodKind.Constructor ? method.ContainingType : method, cancellationToken);
+        var calls = Callers.Get(context).FindAll(method, cancellationToken) ?? [];
         var known = calls
             .Select(c => context.Through(context.Arguments.With(c)))
             .Select(through =>

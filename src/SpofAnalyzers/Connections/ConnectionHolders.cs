@@ -101,8 +101,7 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
     {
         if (SourceBodies.BodiesInCompilation(context).EnclosingMethod(value, cancellationToken) is { } method)
         {
-            return MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is not { } call
-                || IsValueUsed(call, steps);
+            return Callers.Get(context).FindOnly(method, cancellationToken) is not { } call || IsValueUsed(call, steps);
         }
 
         var lambda = value.Parent;

@@ -23,7 +23,7 @@ internal static class HealthMappings
             : null;
 
     /// <summary>True when the call, or the only call of the method around it, is reached in development only.</summary>
-    public static bool IsForDevelopment(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    public static bool IsForDevelopment(IOperation call, FactContext context, CancellationToken cancellationToken)
     {
         for (var hops = 0; hops < 3; hops++)
         {
@@ -32,10 +32,7 @@ internal static class HealthMappings
                 return true;
             }
 
-            if (
-                SourceBodies.BodiesInCompilation(context).EnclosingMethod(call, cancellationToken) is not { } method
-                || MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is not { } caller
-            )
+            if (Callers.Get(context).FindOnlyCaller(call, cancellationToken) is not { } caller)
             {
                 return false;
             }

@@ -10,7 +10,6 @@ internal sealed class BuilderChain
 
     private readonly FactContext _context;
     private readonly SourceBodies _sources;
-    private readonly CallerSearch _callers;
     private readonly CancellationToken _cancellationToken;
     private readonly HashSet<IOperation> _seen = [];
     private readonly List<BuilderMember> _members = [];
@@ -21,11 +20,10 @@ internal sealed class BuilderChain
     /// <summary>The calls through which the builder came out of the methods that return it, innermost first.</summary>
     private ImmutableArray<IInvocationOperation> _exits = ImmutableArray<IInvocationOperation>.Empty;
 
-    private BuilderChain(FactContext context, CallerSearch callers, CancellationToken cancellationToken)
+    private BuilderChain(FactContext context, CancellationToken cancellationToken)
     {
         _context = context;
         _sources = SourceBodies.BodiesInCompilation(context);
-        _callers = callers;
         _cancellationToken = cancellationToken;
     }
 
@@ -33,11 +31,10 @@ internal sealed class BuilderChain
     public static IReadOnlyList<BuilderMember> Members(
         IOperation builder,
         FactContext context,
-        CallerSearch callers,
         CancellationToken cancellationToken
     )
     {
-        var chain = new BuilderChain(context, callers, cancellationToken);
+        var chain = new BuilderChain(context, cancellationToken);
         chain.Follow(builder, MaxHops);
         return chain._members;
     }
@@ -47,11 +44,10 @@ internal sealed class BuilderChain
         IParameterSymbol builder,
         IOperation body,
         FactContext context,
-        CallerSearch callers,
         CancellationToken cancellationToken
     )
     {
-        var chain = new BuilderChain(context, callers, cancellationToken);
+        var chain = new BuilderChain(context, cancellationToken);
         chain.FollowParameter(builder, body, MaxHops);
         return chain._members;
     }
@@ -144,7 +140,7 @@ internal sealed class BuilderChain
             return;
         }
 
-        foreach (var call in _callers.CallersOfMethod(method, _cancellationToken))
+        foreach (var call in Callers.Get(_context).FindInvocations(method, _cancellationToken))
         {
             var inner = _exits;
             _exits = inner.Add(call);

@@ -20,7 +20,6 @@ internal static class ResilienceDefaults
     public static ClientDefaults DefaultsInCompilation(
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,
-        CallerSearch callers,
         SetupPaths paths,
         CancellationToken cancellationToken
     )
@@ -46,7 +45,7 @@ internal static class ResilienceDefaults
 
                 if (operation is IInvocationOperation call)
                 {
-                    Read(call, found, context, callers, cancellationToken);
+                    Read(call, found, context, cancellationToken);
                 }
                 else if (MayConfigure(invocation, context.Model(tree), context, cancellationToken))
                 {
@@ -55,17 +54,11 @@ internal static class ResilienceDefaults
             }
         }
 
-        OfLibraries(found, context, callers, paths, cancellationToken);
+        OfLibraries(found, context, paths, cancellationToken);
         return new(found.Resilience, found.Handlers, found.Foreign);
     }
 
-    private static void OfLibraries(
-        Found found,
-        FactContext context,
-        CallerSearch callers,
-        SetupPaths paths,
-        CancellationToken cancellationToken
-    )
+    private static void OfLibraries(Found found, FactContext context, SetupPaths paths, CancellationToken cancellationToken)
     {
         foreach (var (node, path) in paths.Into(tree => Calls(tree, context, cancellationToken)))
         {
@@ -80,7 +73,7 @@ internal static class ResilienceDefaults
 
             if (operation is IInvocationOperation call)
             {
-                Read(call, found, context.Through(path.Arguments), callers, cancellationToken);
+                Read(call, found, context.Through(path.Arguments), cancellationToken);
             }
             else if (IsDefault(node))
             {
@@ -130,20 +123,14 @@ internal static class ResilienceDefaults
         }
     }
 
-    private static void Read(
-        IInvocationOperation call,
-        Found found,
-        FactContext context,
-        CallerSearch callers,
-        CancellationToken cancellationToken
-    )
+    private static void Read(IInvocationOperation call, Found found, FactContext context, CancellationToken cancellationToken)
     {
         var method = call.TargetMethod;
         if (method.Name == "ConfigureHttpClientDefaults" && context.Is(method.ContainingType, FactoryExtensions))
         {
             if (call.Arguments.Argument("configure") is { } configure)
             {
-                found.AddFact(ReadConfigure(configure, found.Handlers, context, callers, cancellationToken));
+                found.AddFact(ReadConfigure(configure, found.Handlers, context, cancellationToken));
             }
 
             return;
@@ -190,7 +177,6 @@ internal static class ResilienceDefaults
         IOperation configure,
         List<HandlerStep> handlers,
         FactContext context,
-        CallerSearch callers,
         CancellationToken cancellationToken
     )
     {
@@ -214,7 +200,7 @@ internal static class ResilienceDefaults
         }
 
         var sum = ResilienceFact.Nothing;
-        foreach (var member in BuilderChain.Members(parameter, body, context, callers, cancellationToken))
+        foreach (var member in BuilderChain.Members(parameter, body, context, cancellationToken))
         {
             var effect = ChainResilience.Read(member.Call, member.IsReadable, context, cancellationToken);
             HandlerStep.Take(member, effect, handlers, context);

@@ -93,7 +93,7 @@ internal sealed class RuntimeCode(StateIndex index)
     private bool IsCalledAtStartOnly(IMethodSymbol method, int depth, CancellationToken cancellationToken)
     {
         var isCalled = false;
-        foreach (var (name, model) in index.References(method, cancellationToken))
+        foreach (var (name, model) in Callers.Get(index.Context).FindReferences(method, cancellationToken))
         {
             if (TreeNames.InvocationOf(name) is not { } call)
             {

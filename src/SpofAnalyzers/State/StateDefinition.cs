@@ -182,7 +182,7 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
     private bool IsSetup(StateUse use) =>
         SymbolEqualityComparer.Default.Equals(use.Body.Owner.ContainingType, owner)
         && CallVerbs.StartsWithWord(use.Body.Owner.Name, SetupWords)
-        && !index.References(use.Body.Owner, cancellationToken).Any();
+        && !Callers.Get(index.Context).FindReferences(use.Body.Owner, cancellationToken).Any();
 
     /// <summary>Connections live in one process by nature; a backplane, not a store, is what they need.</summary>
     private static bool KeyIsConnection(StateUse use) =>
@@ -209,18 +209,8 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         }
 
         // A private step of a method that persists.
-        var callers = index.BodiesOf(
-            method.ContainingType,
-            new HashSet<string>(StringComparer.Ordinal) { method.Name },
-            cancellationToken
-        );
-        var calls = callers
-            .SelectMany(b => b.Operations)
-            .SelectMany(o => o.DescendantsAndSelf())
-            .OfType<IInvocationOperation>()
-            .Where(c => SymbolEqualityComparer.Default.Equals(c.TargetMethod.OriginalDefinition, method.OriginalDefinition))
-            .ToArray();
-        return calls.Length > 0 && calls.All(c => WriteThrough.IsIn(RuntimeCode.ScopeOf(c)));
+        var calls = Callers.Get(index.Context).FindKnown(method, cancellationToken);
+        return calls.Count > 0 && calls.All(c => WriteThrough.IsIn(RuntimeCode.ScopeOf(c)));
     }
 
     /// <summary>A hosted service collects items and hands them on in batches.</summary>
@@ -248,11 +238,10 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
     }
 
     private bool IsUsedByHostedService(ISymbol member) =>
-        index
-            .References(member, cancellationToken)
-            .Any(r =>
-                RuntimeCode.OwnerOf(r.Name, r.Model, cancellationToken) is { } user && CodePhase.IsHosted(user.ContainingType)
-            );
+        Callers
+            .Get(index.Context)
+            .FindReferences(member, cancellationToken)
+            .Any(r => CodePhase.IsHosted(r.GetContainingType(cancellationToken)));
 
     private static bool ExposesReader(StateUse use) =>
         use

@@ -109,79 +109,16 @@ internal sealed class StateIndex
         }
     }
 
-    /// <summary>
-    /// Every place that names the method or property, bound; own overrides and interface members count as it. Looks into files that also
-    /// name its type or a contract of it: a member called <c>Add</c> must not cost the binding of every <c>Add</c> there is.
-    /// </summary>
-    public IEnumerable<(SimpleNameSyntax Name, SemanticModel Model)> References(
-        ISymbol member,
-        CancellationToken cancellationToken
-    )
-    {
-        foreach (var tree in Context.Compilation.SyntaxTrees)
-        {
-            var summary = TreeSummary.SummaryOfFile(tree, cancellationToken);
-            if (!summary.MayMention(member.Name) || !MentionsType(summary, member.ContainingType))
-            {
-                continue;
-            }
-
-            foreach (var name in tree.GetRoot(cancellationToken).DescendantNodes().OfType<SimpleNameSyntax>())
-            {
-                if (name.Identifier.ValueText != member.Name)
-                {
-                    continue;
-                }
-
-                var model = Context.Model(tree);
-                var info = model.GetSymbolInfo(name, cancellationToken);
-                if ((info.Symbol ?? info.CandidateSymbols.FirstOrDefault()) is { } symbol && IsSameMember(symbol, member))
-                {
-                    yield return (name, model);
-                }
-            }
-        }
-    }
-
     private IEnumerable<SyntaxTree> TreesNaming(INamedTypeSymbol type, ISet<string> names, CancellationToken cancellationToken)
     {
         foreach (var tree in Context.Compilation.SyntaxTrees)
         {
             var summary = TreeSummary.SummaryOfFile(tree, cancellationToken);
-            if (names.Any(summary.MayMention) && MentionsType(summary, type))
+            if (names.Any(summary.MayMention) && summary.MayMentionTypeOrBase(type))
             {
                 yield return tree;
             }
         }
-    }
-
-    /// <summary>False when the file names neither the type nor one of its interfaces and base types.</summary>
-    private static bool MentionsType(TreeSummary summary, INamedTypeSymbol type) =>
-        summary.MayMention(type.Name)
-        || type.AllInterfaces.Any(i => summary.MayMention(i.Name))
-        || Bases(type).Any(b => summary.MayMention(b.Name));
-
-    private static bool IsSameMember(ISymbol used, ISymbol member)
-    {
-        if (used is IMethodSymbol { ReducedFrom: { } reduced })
-        {
-            used = reduced;
-        }
-
-        if (SymbolEqualityComparer.Default.Equals(used.OriginalDefinition, member.OriginalDefinition))
-        {
-            return true;
-        }
-
-        return used.Kind == member.Kind
-            && used.ContainingType is { } usedType
-            && member.ContainingType is { } owner
-            && (
-                owner.AllInterfaces.Any(i =>
-                    SymbolEqualityComparer.Default.Equals(i.OriginalDefinition, usedType.OriginalDefinition)
-                )
-                || Bases(owner).Any(b => SymbolEqualityComparer.Default.Equals(b.OriginalDefinition, usedType.OriginalDefinition))
-            );
     }
 
     private IEnumerable<CodeBody> Bodies(

@@ -40,7 +40,11 @@ internal sealed class SourceBodies
         {
             if (
                 reference.GetSyntax(cancellationToken) is var declaration
-                && declaration is BaseMethodDeclarationSyntax or LocalFunctionStatementSyntax or AccessorDeclarationSyntax
+                && declaration
+                    is BaseMethodDeclarationSyntax
+                        or LocalFunctionStatementSyntax
+                        or AccessorDeclarationSyntax
+                        or ArrowExpressionClauseSyntax
                 && At(declaration, cancellationToken) is { } body
             )
             {
@@ -49,32 +53,6 @@ internal sealed class SourceBodies
         }
 
         return null;
-    }
-
-    /// <summary>Body of the method itself, or in the only class which implements its interface.</summary>
-    public IOperation? BodyThatRuns(IMethodSymbol method, CancellationToken cancellationToken)
-    {
-        if (method.ContainingType is not { TypeKind: TypeKind.Interface } contract)
-        {
-            return BodyOfMethod(method, cancellationToken);
-        }
-
-        var classes = _context
-            .Sources.ThatMayName(contract)
-            .SelectMany(c => c.SyntaxTrees)
-            .SelectMany(t => NameMentions.MentionsOfName(contract.Name, t, cancellationToken))
-            .Select(m => (m.Parent as BaseTypeSyntax)?.Parent?.Parent)
-            .OfType<TypeDeclarationSyntax>()
-            .ToList();
-        return
-            classes is [var only]
-            && _context
-                .Model(only.SyntaxTree)
-                .GetDeclaredSymbol(only, cancellationToken)
-                ?.FindImplementationForInterfaceMember(method.ConstructedFrom)
-                is IMethodSymbol found
-            ? BodyOfMethod(found, cancellationToken)
-            : null;
     }
 
     /// <summary>Body of the function that a delegate value names (lambda, method group); null when it is not visible.</summary>

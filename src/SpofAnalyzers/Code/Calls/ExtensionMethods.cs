@@ -21,6 +21,9 @@ internal static class ExtensionMethods
             : null;
     }
 
+    /// <summary>Returns the method as it is declared: without type arguments, and with the receiver parameter of an extension method.</summary>
+    public static IMethodSymbol GetDefinition(this IMethodSymbol method) => (method.ReducedFrom ?? method).OriginalDefinition;
+
     /// <summary>True when the method extends a type of that name.</summary>
     public static bool Extends(this IMethodSymbol method, string type) => method.Extended()?.Type.Name == type;
 

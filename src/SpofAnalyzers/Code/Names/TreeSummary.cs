@@ -73,6 +73,20 @@ internal sealed class TreeSummary
         return (_filter[first >> 6] & (1UL << (first & 63))) != 0 && (_filter[second >> 6] & (1UL << (second & 63))) != 0;
     }
 
+    /// <summary>Returns false if the file names neither the type nor one of its interfaces and base classes.</summary>
+    public bool MayMentionTypeOrBase(INamedTypeSymbol type)
+    {
+        for (var at = type; at is { SpecialType: SpecialType.None }; at = at.BaseType)
+        {
+            if (MayMention(at.Name))
+            {
+                return true;
+            }
+        }
+
+        return type.AllInterfaces.Any(i => MayMention(i.Name));
+    }
+
     private static (int First, int Second) Bits(uint hash) =>
         ((int)(hash % (FilterWords * 64)), (int)((hash >> 11) % (FilterWords * 64)));
 

@@ -272,25 +272,27 @@ internal sealed partial class AddressWalk
             return handed;
         }
 
-        var calls = parameter.ContainingSymbol switch
+        if (parameter.ContainingSymbol is not IMethodSymbol method)
         {
-            IMethodSymbol { MethodKind: MethodKind.Ordinary or MethodKind.LocalFunction } method => MethodCalls
-                .CallsInCompilation(_context)
-                .All(method, _cancellationToken),
-            IMethodSymbol { MethodKind: MethodKind.Constructor } constructor when WrittenLists.AreOfText(parameter.Type) =>
-                MethodCalls.CallsInCompilation(_context).All(constructor.ContainingType, _cancellationToken),
-            _ => [],
-        };
-        if (calls.Count > 1)
-        {
-            _givenBySeveral ??= parameter;
+            return null;
         }
 
-        return calls is not [var call] ? null
-            : call is IObjectCreationOperation { Constructor: { } called }
-            && !SymbolsAcross.Comparer.Equals(called.OriginalDefinition, parameter.ContainingSymbol.OriginalDefinition)
-                ? Chained(called, parameter)
-            : MethodCalls.Argument(call, parameter.Ordinal);
+        var isFollowed =
+            method.MethodKind == MethodKind.Constructor
+                ? WrittenLists.AreOfText(parameter.Type)
+                : method.AssociatedSymbol is null;
+        var calls = isFollowed ? Callers.Get(_context).FindAll(method, _cancellationToken) : null;
+        if (calls is not [var call])
+        {
+            _givenBySeveral ??= calls is null ? null : parameter;
+            return null;
+        }
+
+        return
+            call is IObjectCreationOperation { Constructor: { } called }
+            && !SymbolsAcross.Comparer.Equals(called.OriginalDefinition, method.OriginalDefinition)
+            ? Chained(called, parameter)
+            : Callers.GetArgument(call, parameter);
     }
 
     /// <summary>What the constructor that is called hands to the one of the parameter: <c>: this([host])</c>.</summary>
@@ -299,7 +301,7 @@ internal sealed partial class AddressWalk
         && reference.GetSyntax(_cancellationToken) is ConstructorDeclarationSyntax { Initializer: { } initializer }
         && SourceBodies.BodiesInCompilation(_context).At(initializer, _cancellationToken) is IInvocationOperation chained
         && SymbolsAcross.Comparer.Equals(chained.TargetMethod.OriginalDefinition, parameter.ContainingSymbol.OriginalDefinition)
-            ? MethodCalls.Argument(chained, parameter.Ordinal)
+            ? Callers.GetArgument(chained, parameter)
             : null;
 
     private void Passed(IOperation place) => _path.Add(place.Syntax.GetLocation());

@@ -114,15 +114,7 @@ internal static class CodePhase
             return UsePhase.Request;
         }
 
-        if (method.MethodKind == MethodKind.Constructor)
-        {
-            return
-                MethodCalls.CallsInCompilation(context).SingleCreation(method.ContainingType, cancellationToken) is { } creation
-                ? PhaseOfOperation(creation, context, cancellationToken, callers - 1)
-                : UsePhase.Request;
-        }
-
-        return MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is { } call
+        return Callers.Get(context).FindOnly(method, cancellationToken) is { } call
             ? PhaseOfOperation(call, context, cancellationToken, callers - 1)
             : UsePhase.Request;
     }

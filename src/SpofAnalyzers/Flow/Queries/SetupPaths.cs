@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Flow;
 /// the project that calls it, once for each call, with the arguments of that call; it belongs to the library itself only where no other
 /// project calls it, or where the library calls it on its own.
 /// </summary>
-internal sealed class SetupPaths(FactContext context, CallerSearch callers, CancellationToken cancellationToken)
+internal sealed class SetupPaths(FactContext context, CancellationToken cancellationToken)
 {
     /// <summary>Types on which a host, a container or a connection is set up.</summary>
     private static readonly string[] SetupTypes =
@@ -80,7 +80,7 @@ internal sealed class SetupPaths(FactContext context, CallerSearch callers, Canc
         }
 
         var paths = new List<SetupPath>();
-        foreach (var call in callers.CallersOfMethod(method, cancellationToken))
+        foreach (var call in Callers.Get(context).FindInvocations(method, cancellationToken))
         {
             if (context.Compilation.ContainsSyntaxTree(call.Syntax.SyntaxTree))
             {
@@ -115,7 +115,7 @@ internal sealed class SetupPaths(FactContext context, CallerSearch callers, Canc
                 ? context.Sources.OwnerOf(method.DeclaringSyntaxReferences[0].SyntaxTree)
                 : null;
         var owner = Owner.Nobody;
-        foreach (var call in callers.CallersOfMethod(method, cancellationToken))
+        foreach (var call in Callers.Get(context).FindInvocations(method, cancellationToken))
         {
             var by =
                 declaring?.ContainsSyntaxTree(call.Syntax.SyntaxTree) != true ? Owner.Callers

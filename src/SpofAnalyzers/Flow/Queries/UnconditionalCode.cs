@@ -48,7 +48,7 @@ internal static class UnconditionalCode
                 IsCalledByHost(method)
                 || (
                     callers > 0
-                    && Caller(method, context, cancellationToken) is { } call
+                    && Callers.Get(context).FindOnly(method, cancellationToken) is { } call
                     && Contains(call, context, cancellationToken, callers - 1)
                 )
             );
@@ -86,9 +86,4 @@ internal static class UnconditionalCode
     private static bool IsCalledByHost(IMethodSymbol method) =>
         method.Name is "<Main>$" or "Main" or "OnConfiguring"
         || (method.Name is "ConfigureServices" or "Configure" && method.ContainingType.Name == "Startup");
-
-    private static IOperation? Caller(IMethodSymbol method, FactContext context, CancellationToken cancellationToken) =>
-        method.MethodKind == MethodKind.Constructor
-            ? MethodCalls.CallsInCompilation(context).SingleCreation(method.ContainingType, cancellationToken)
-            : MethodCalls.CallsInCompilation(context).Single(method, cancellationToken);
 }

@@ -99,8 +99,7 @@ internal sealed class Spof1007() : OperationRule(Rule)
             return null;
         }
 
-        var callers = new CallerSearch(context, [.. context.Compilation.SyntaxTrees]);
-        foreach (var member in BuilderChain.Members(call, context, callers, cancellationToken))
+        foreach (var member in BuilderChain.Members(call, context, cancellationToken))
         {
             var name = member.Call.TargetMethod.Name;
             if (

@@ -50,8 +50,7 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
         }
 
         return isRemote ? call
-            : _seen.Add(call.TargetMethod)
-            && SourceBodies.BodiesInCompilation(context).BodyThatRuns(call.TargetMethod, cancellationToken) is { } body
+            : _seen.Add(call.TargetMethod) && Callees.Get(context).FindBody(call.TargetMethod, cancellationToken) is { } body
                 ? FailingIn(body, hops - 1)
             : null;
     }

@@ -46,10 +46,7 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
                 return OfReceiver(receiver, context, cancellationToken);
             case IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation lambda } }:
                 return lambda.ReceivingCall() is { } taker ? OfReceiver(taker, context, cancellationToken) : Defined(policy);
-            case IReturnOperation
-                when hops > 0
-                    && SourceBodies.BodiesInCompilation(context).EnclosingMethod(policy, cancellationToken) is { } method
-                    && MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is { } call:
+            case IReturnOperation when hops > 0 && Callers.Get(context).FindOnlyCaller(policy, cancellationToken) is { } call:
                 return RetriesOfPolicy(call, context, hops - 1, cancellationToken);
             case IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } }:
                 return OfLocal(local, outermost, context, hops, cancellationToken);

@@ -147,11 +147,7 @@ internal sealed class Spof3002() : OperationRule(Rule)
             return [];
         }
 
-        var surroundings = new CallSurroundings(
-            context,
-            new CallerSearch(context, [.. context.Compilation.SyntaxTrees]),
-            cancellationToken
-        );
+        var surroundings = new CallSurroundings(context, cancellationToken);
         Failure?[] thrown =
         [
             client.Resilience.HasTimeout == true ? Failure.TimedOut : null,

@@ -98,9 +98,7 @@ internal sealed class Spof3006() : OperationRule(Rule)
         FactContext context,
         CancellationToken cancellationToken
     ) =>
-        IsHandedBack(creation)
-        && SourceBodies.BodiesInCompilation(context).EnclosingMethod(creation, cancellationToken) is { } method
-        && MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is { } call
+        IsHandedBack(creation) && Callers.Get(context).FindOnlyCaller(creation, cancellationToken) is { } call
             ? Holder(call, context, cancellationToken)
             : null;
 

@@ -64,7 +64,7 @@ internal sealed class Spof3009() : OperationRule(Rule)
     }
 
     /// <summary>True when the result is used to set routes or actions, or goes where that cannot be seen.</summary>
-    private static bool MayRoute(IInvocationOperation call, int hops, FactContext context, CancellationToken cancellationToken)
+    private static bool MayRoute(IOperation call, int hops, FactContext context, CancellationToken cancellationToken)
     {
         IOperation at = call;
         while (at.User() is IInvocationOperation or IArgumentOperation { Parent: IInvocationOperation })
@@ -89,8 +89,7 @@ internal sealed class Spof3009() : OperationRule(Rule)
                 IReturnOperation
                     when hops > 0
                         && SourceBodies.BodiesInCompilation(context).EnclosingMethod(at, cancellationToken) is { } method =>
-                    new CallerSearch(context, [.. context.Compilation.SyntaxTrees]).CallersOfMethod(method, cancellationToken)
-                        is not { Count: > 0 } callers
+                    Callers.Get(context).FindKnown(method, cancellationToken) is not { Count: > 0 } callers
                         || callers.Any(c => MayRoute(c, hops - 1, context, cancellationToken)),
                 _ => true,
             };

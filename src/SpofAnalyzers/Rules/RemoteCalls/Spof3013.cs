@@ -36,7 +36,7 @@ internal sealed class Spof3013() : OperationRule(Rule)
             : null;
 
     /// <summary>True when its failure leaves the method, and the methods that lead here, uncaught and untried.</summary>
-    private static bool IsFatal(IInvocationOperation call, int hops, FactContext context, CancellationToken cancellationToken)
+    private static bool IsFatal(IOperation call, int hops, FactContext context, CancellationToken cancellationToken)
     {
         var protection = CallProtection.ProtectionOfCall(call, context, cancellationToken);
         if (protection.Outcome is not (CallOutcome.Propagates or CallOutcome.Rethrows) || protection.IsPiped)
@@ -45,8 +45,7 @@ internal sealed class Spof3013() : OperationRule(Rule)
         }
 
         return hops == 0
-            || SourceBodies.BodiesInCompilation(context).EnclosingMethod(call, cancellationToken) is not { } method
-            || MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is not { } caller
+            || Callers.Get(context).FindOnlyCaller(call, cancellationToken) is not { } caller
             || IsFatal(caller, hops - 1, context, cancellationToken);
     }
 }

@@ -65,24 +65,13 @@ internal static class Spof4002Channels
             return false;
         }
 
-        var isCalled = false;
-        foreach (var (name, model) in StateIndex.StateInCompilation(context).References(method, cancellationToken))
-        {
-            if (
-                TreeNames.InvocationOf(name) is { } syntax
-                && model.GetOperation(syntax, cancellationToken) is IInvocationOperation caller
-            )
-            {
-                if (!WritesBefore(caller))
-                {
-                    return false;
-                }
-
-                isCalled = true;
-            }
-        }
-
-        return isCalled;
+        var callers = Callers
+            .Get(context)
+            .FindReferences(method, cancellationToken)
+            .Select(r => r.GetCall(cancellationToken))
+            .OfType<IInvocationOperation>()
+            .ToList();
+        return callers.Count > 0 && callers.TrueForAll(WritesBefore);
     }
 
     /// <summary>True when the function that the operation stands in persists something in front of it.</summary>

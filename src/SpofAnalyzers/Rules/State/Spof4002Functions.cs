@@ -51,11 +51,10 @@ internal static class Spof4002Functions
             return null;
         }
 
-        foreach (var (name, model) in StateIndex.StateInCompilation(context).References(method, cancellationToken))
+        foreach (var reference in Callers.Get(context).FindReferences(method, cancellationToken))
         {
             if (
-                TreeNames.InvocationOf(name) is { } syntax
-                && model.GetOperation(syntax, cancellationToken) is IInvocationOperation caller
+                reference.GetCall(cancellationToken) is IInvocationOperation caller
                 && ItemOf(caller, caller.Arguments, context) is { } item
             )
             {
@@ -93,10 +92,10 @@ internal static class Spof4002Functions
             .GetMembers()
             .Any(member =>
                 HandsOut(member, function)
-                && StateIndex
-                    .StateInCompilation(context)
-                    .References(member, cancellationToken)
-                    .Any(r => CodePhase.IsHosted(r.Model.GetEnclosingSymbol(r.Name.SpanStart, cancellationToken)?.ContainingType))
+                && Callers
+                    .Get(context)
+                    .FindReferences(member, cancellationToken)
+                    .Any(r => CodePhase.IsHosted(r.GetContainingType(cancellationToken)))
             );
 
     private static bool HandsOut(ISymbol member, ITypeSymbol function) =>

@@ -128,7 +128,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
                 .. code.Union(
                     code.SelectMany(b => b.Descendants())
                         .OfType<IInvocationOperation>()
-                        .Select(c => bodies.BodyThatRuns(c.TargetMethod, cancellationToken))
+                        .Select(c => Callees.Get(context).FindBody(c.TargetMethod, cancellationToken))
                         .OfType<IOperation>()
                 ),
             ];

@@ -46,7 +46,7 @@ internal static class Spof2008Start
             callers > 0
             && SourceBodies.BodiesInCompilation(context).EnclosingMethod(operation, cancellationToken)
                 is { MethodKind: MethodKind.Ordinary or MethodKind.LocalFunction } method
-            && MethodCalls.CallsInCompilation(context).Single(method, cancellationToken) is { } call
+            && Callers.Get(context).FindOnly(method, cancellationToken) is { } call
             ? StartThatRuns(call, context, cancellationToken, callers - 1)
             : null;
     }

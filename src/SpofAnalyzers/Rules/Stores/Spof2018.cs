@@ -104,7 +104,7 @@ internal sealed class Spof2018() : OperationRule(Rule)
                 or { Pipeline.HasFallback: null }
         || (
             SourceBodies.BodiesInCompilation(context).EnclosingMethod(read, cancellationToken) is { } method
-            && MethodCalls.CallsInCompilation(context).All(method, cancellationToken) is { Count: > 0 } callers
+            && Callers.Get(context).FindAll(method, cancellationToken) is { } callers
             && callers.All(c => Substitutes.Cover(c, context, cancellationToken))
         );
 }

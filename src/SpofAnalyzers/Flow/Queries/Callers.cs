@@ -1,0 +1,266 @@
+using System.Collections.Concurrent;
+
+namespace SpofAnalyzers.Flow;
+
+/// <summary>
+/// Finds the calls of a method in its own project and in the projects that reference it. Names select the candidates, and symbols
+/// decide. A call is an invocation, an object creation or a property reference. Results are cached. The class is thread-safe.
+/// </summary>
+internal sealed class Callers
+{
+    private readonly FactContext _context;
+    private readonly ConcurrentDictionary<(string Name, SyntaxTree Tree), ILookup<ISymbol?, IOperation>> _callsInFile = new();
+    private readonly ConcurrentDictionary<ISymbol, IReadOnlyList<IOperation>> _knownCalls = new(SymbolsAcross.Comparer!);
+    private readonly ConcurrentDictionary<ISymbol, IReadOnlyList<IOperation>?> _allCalls = new(SymbolsAcross.Comparer!);
+
+    private Callers(FactContext context) => _context = context;
+
+    /// <summary>Returns the instance that belongs to the compilation.</summary>
+    public static Callers Get(FactContext context) => context.GetOrCreate(c => new Callers(c));
+
+    /// <summary>
+    /// Returns the calls that may run the method, including calls of the members that it overrides or implements. Generated code is
+    /// not searched. A framework or an unknown project may make further calls.
+    /// </summary>
+    public IReadOnlyList<IOperation> FindKnown(IMethodSymbol method, CancellationToken cancellationToken) =>
+        _knownCalls.GetOrAdd(method.GetDefinition(), _ =>
+            [.. FindCalls(method.GetDefinition(), _context.IsWritten, cancellationToken)]
+        );
+
+    /// <summary>Returns the invocations among the results of <see cref="FindKnown"/>.</summary>
+    public IEnumerable<IInvocationOperation> FindInvocations(IMethodSymbol method, CancellationToken cancellationToken) =>
+        FindKnown(method, cancellationToken).OfType<IInvocationOperation>();
+
+    /// <summary>Returns every call of the method. For a constructor, returns every creation of its type.</summary>
+    /// <returns>
+    /// At least one call, or null if unknown code may call the method: it is virtual, visible outside the known projects, used as a
+    /// delegate or never called, or its name is too common to check.
+    /// </returns>
+    public IReadOnlyList<IOperation>? FindAll(IMethodSymbol method, CancellationToken cancellationToken) =>
+        _allCalls.GetOrAdd(method.GetDefinition(), _ => FindAllCalls(method.GetDefinition(), cancellationToken));
+
+    /// <summary>Returns the only call of the method, or null if it has several callers or may have unknown ones.</summary>
+    public IOperation? FindOnly(IMethodSymbol? method, CancellationToken cancellationToken) =>
+        method is not null && FindAll(method, cancellationToken) is [var only] ? only : null;
+
+    /// <summary>Returns the only call of the method that contains the operation. Returns null inside a lambda.</summary>
+    public IOperation? FindOnlyCaller(IOperation operation, CancellationToken cancellationToken) =>
+        FindOnly(SourceBodies.BodiesInCompilation(_context).EnclosingMethod(operation, cancellationToken), cancellationToken);
+
+    /// <summary>
+    /// Returns the references to a member in this compilation, including references to the members that it overrides or implements.
+    /// Only files that also name the declaring type or one of its base types are bound, which keeps common names such as <c>Add</c> cheap.
+    /// </summary>
+    public IEnumerable<MemberReference> FindReferences(ISymbol member, CancellationToken cancellationToken)
+    {
+        var targets = GetDispatchTargets(member.OriginalDefinition).ToList();
+        foreach (var tree in _context.Compilation.SyntaxTrees)
+        {
+            var summary = TreeSummary.SummaryOfFile(tree, cancellationToken);
+            if (!summary.MayMention(member.Name) || !summary.MayMentionTypeOrBase(member.ContainingType))
+            {
+                continue;
+            }
+
+            foreach (var name in NameMentions.MentionsOfName(member.Name, tree, cancellationToken))
+            {
+                if (RefersTo(name, targets, cancellationToken))
+                {
+                    yield return new(name, _context.Model(tree));
+                }
+            }
+        }
+    }
+
+    /// <summary>Returns the value that a call passes for a parameter, or null if the call uses the default value.</summary>
+    public static IOperation? GetArgument(IOperation call, IParameterSymbol parameter)
+    {
+        var arguments = call switch
+        {
+            IInvocationOperation invocation => invocation.Arguments,
+            IObjectCreationOperation creation => creation.Arguments,
+            _ => ImmutableArray<IArgumentOperation>.Empty,
+        };
+
+        // Count from the end: the static form of an extension member has the receiver as an additional first argument.
+        var ordinal = parameter.Ordinal + arguments.Length - ((IMethodSymbol)parameter.ContainingSymbol).Parameters.Length;
+        return arguments
+            .FirstOrDefault(a => a.Parameter?.Ordinal == ordinal && a.ArgumentKind != ArgumentKind.DefaultValue)
+            ?.Value;
+    }
+
+    private IEnumerable<IOperation> FindCalls(
+        IMethodSymbol method,
+        Func<SyntaxTree, bool> isSearched,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var target in GetDispatchTargets(method).OfType<IMethodSymbol>())
+        {
+            var isDirect = ReferenceEquals(target, method);
+            foreach (var tree in GetTrees(target, cancellationToken).Where(isSearched))
+            {
+                foreach (var call in BindCalls(target, tree, cancellationToken)[GetKey(target)])
+                {
+                    // A call through "base" runs the base method, not an override.
+                    if (isDirect || call is not IInvocationOperation { IsVirtual: false })
+                    {
+                        yield return call;
+                    }
+                }
+            }
+        }
+    }
+
+    private IReadOnlyList<IOperation>? FindAllCalls(IMethodSymbol method, CancellationToken cancellationToken)
+    {
+        if (method.IsVirtual || method.IsOverride || method.IsAbstract)
+        {
+            return null;
+        }
+
+        var targets = GetDispatchTargets(method).OfType<IMethodSymbol>().ToList();
+        if (!targets.TrueForAll(IsHiddenFromUnknownCode))
+        {
+            return null;
+        }
+
+        var candidates = targets
+            .GroupBy(GetWrittenName, (_, sameName) => sameName.Last())
+            .SelectMany(t => GetTrees(t, cancellationToken).SelectMany(tree => GetCandidates(t, tree, cancellationToken)));
+        if (candidates.Skip(FlowLimits.MaxCandidates).Any())
+        {
+            return null;
+        }
+
+        var calls = FindCalls(method, _ => true, cancellationToken).ToList();
+        return calls.Count == 0 || HasOtherUses(method, targets, calls, cancellationToken) ? null : calls;
+    }
+
+    /// <summary>Returns true if the method is used as a delegate, or in a call that does not bind.</summary>
+    private bool HasOtherUses(
+        IMethodSymbol method,
+        List<IMethodSymbol> targets,
+        List<IOperation> calls,
+        CancellationToken cancellationToken
+    )
+    {
+        if (method.MethodKind == MethodKind.Constructor || method.AssociatedSymbol is not null)
+        {
+            return false;
+        }
+
+        var mentions =
+            from target in targets
+            from tree in GetTrees(target, cancellationToken)
+            from name in NameMentions.MentionsOfName(target.Name, tree, cancellationToken)
+            where !MemberReference.IsInNameOf(name) && !calls.Exists(c => c.Syntax == TreeNames.InvocationOf(name))
+            select name;
+        var others = mentions.Distinct().Take(FlowLimits.MaxCandidates + 1).ToList();
+        return others.Count > FlowLimits.MaxCandidates || others.Exists(name => RefersTo(name, targets, cancellationToken));
+    }
+
+    private bool RefersTo(SimpleNameSyntax name, IReadOnlyList<ISymbol> targets, CancellationToken cancellationToken)
+    {
+        var info = _context.Model(name.SyntaxTree).GetSymbolInfo(name, cancellationToken);
+        var symbols = info.Symbol is { } bound ? ImmutableArray.Create(bound) : info.CandidateSymbols;
+        return symbols.Any(s =>
+            targets.Contains((s as IMethodSymbol)?.GetDefinition() ?? s.OriginalDefinition, SymbolsAcross.Comparer)
+        );
+    }
+
+    /// <summary>Binds the calls of a name once for each file, however many methods share the name.</summary>
+    private ILookup<ISymbol?, IOperation> BindCalls(IMethodSymbol target, SyntaxTree tree, CancellationToken cancellationToken) =>
+        _callsInFile.GetOrAdd(($"{GetWrittenName(target)} {target.Name}", tree), _ =>
+        {
+            var calls =
+                from syntax in GetCandidates(target, tree, cancellationToken)
+                let call = _context.Model(tree).GetOperation(syntax, cancellationToken)
+                where call is not null
+                from callee in Callees.GetTargets(call)
+                select (Call: call, Key: GetKey(callee.GetDefinition()));
+            return calls.ToLookup(c => (ISymbol?)c.Key, c => c.Call, SymbolsAcross.Comparer);
+        });
+
+    private static IEnumerable<SyntaxNode> GetCandidates(
+        IMethodSymbol target,
+        SyntaxTree tree,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = GetWrittenName(target);
+        if (target.AssociatedSymbol is not null)
+        {
+            return NameMentions
+                .MentionsOfName(name, tree, cancellationToken)
+                .Where(n => !MemberReference.IsInNameOf(n))
+                .Select(TreeNames.Qualified);
+        }
+
+        var names = TreeNames.NamesInFile(tree, cancellationToken);
+        return target.MethodKind == MethodKind.Constructor
+            ? names.Creations(name).Concat(names.Creations("").Where(c => c.ArgumentList?.Arguments.Count > 0))
+            : names.Calls(name);
+    }
+
+    /// <summary>Returns the files that may call the method.</summary>
+    private IEnumerable<SyntaxTree> GetTrees(IMethodSymbol target, CancellationToken cancellationToken)
+    {
+        IEnumerable<SyntaxTree> trees = target switch
+        {
+            { MethodKind: MethodKind.LocalFunction } => target.DeclaringSyntaxReferences.Select(r => r.SyntaxTree),
+            { DeclaredAccessibility: Accessibility.Private, MethodKind: not MethodKind.Constructor } => target
+                .DeclaringClass()
+                .DeclaringSyntaxReferences.Select(r => r.SyntaxTree)
+                .Distinct(),
+            _ => _context.Sources.ThatMayName(target).SelectMany(c => c.SyntaxTrees),
+        };
+
+        // A target-typed creation does not name its type.
+        var name = target.MethodKind == MethodKind.Constructor ? "new" : GetWrittenName(target);
+        return trees.Where(t =>
+            TreeSummary.SummaryOfFile(t, cancellationToken).MayMention(name) && _context.Sources.OwnerOf(t) is not null
+        );
+    }
+
+    private bool IsHiddenFromUnknownCode(IMethodSymbol target) =>
+        target.DeclaringClass() is { DeclaringSyntaxReferences.IsEmpty: false } type
+        && (
+            _context.Sources.IsClosed
+            || type.DeclaredAccessibility is Accessibility.Private or Accessibility.Internal
+            || (
+                target.MethodKind != MethodKind.Constructor
+                && target.DeclaredAccessibility is Accessibility.Private or Accessibility.Internal
+            )
+        );
+
+    private static ISymbol GetKey(IMethodSymbol method) =>
+        method.MethodKind == MethodKind.Constructor ? method.ContainingType : method;
+
+    private static string GetWrittenName(IMethodSymbol method) => (method.AssociatedSymbol ?? GetKey(method)).Name;
+
+    /// <summary>Returns the member, the members that it overrides, and the interface members that it implements.</summary>
+    private static IEnumerable<ISymbol> GetDispatchTargets(ISymbol member)
+    {
+        var overridden = new List<ISymbol>();
+        for (
+            var at = member;
+            at is not null;
+            at = (at as IMethodSymbol)?.OverriddenMethod ?? (ISymbol?)(at as IPropertySymbol)?.OverriddenProperty
+        )
+        {
+            overridden.Add(at);
+        }
+
+        if (member.ContainingType is not { TypeKind: TypeKind.Class or TypeKind.Struct } type)
+        {
+            return overridden;
+        }
+
+        var name = member.Name.Substring(member.Name.LastIndexOf('.') + 1);
+        var implemented = type
+            .AllInterfaces.SelectMany(contract => contract.GetMembers(name))
+            .Where(m => overridden.Contains(type.FindImplementationForInterfaceMember(m), SymbolsAcross.Comparer));
+        return overridden.Concat(implemented).Select(m => m.OriginalDefinition).Distinct<ISymbol>(SymbolsAcross.Comparer);
+    }
+}

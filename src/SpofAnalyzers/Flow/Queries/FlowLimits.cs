@@ -1,0 +1,17 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>The limits of all flow queries. A query that reaches a limit reports an unknown result, never an absent one.</summary>
+internal static class FlowLimits
+{
+    /// <summary>The maximum nesting of a recursive walk, and the maximum length of a call path.</summary>
+    public const int MaxDepth = 16;
+
+    /// <summary>The maximum number of nodes that one query visits.</summary>
+    public const int MaxSteps = 1000;
+
+    /// <summary>The maximum number of method bodies that one search through callees binds.</summary>
+    public const int MaxBodies = 100;
+
+    /// <summary>The maximum number of uses of a name that are bound to prove that all callers of a method are known.</summary>
+    public const int MaxCandidates = 20;
+}
