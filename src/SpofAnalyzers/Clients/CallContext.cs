@@ -46,7 +46,7 @@ internal sealed record CallContext(
     }
 
     /// <summary>This context where a caller is told of the failure by an answer: what the caller does with it decides.</summary>
-    public CallContext ToldTo(IInvocationOperation caller, FactContext context, CancellationToken cancellationToken) =>
+    public CallContext ToldTo(IOperation caller, FactContext context, CancellationToken cancellationToken) =>
         Outcome == CallOutcome.Substitutes && Answer is Held.Null or Held.False or Held.Empty
             ? this with
             {

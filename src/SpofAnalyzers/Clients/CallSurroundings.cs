@@ -8,13 +8,8 @@ namespace SpofAnalyzers.Clients;
 /// </summary>
 internal sealed class CallSurroundings(FactContext context, CancellationToken cancellationToken)
 {
-    private const int MaxCallerHops = 2;
-
     private readonly Dictionary<IOperation, IReadOnlyList<CallContext>> _contexts = [];
-    private readonly Dictionary<
-        (ISymbol Method, Failure Failure, int Hops),
-        IReadOnlyList<(IInvocationOperation Call, CallContext Context)>
-    > _ofCallers = [];
+    private readonly Dictionary<(IOperation Call, Failure Failure), CallContext> _ownContexts = [];
     private readonly Dictionary<(SyntaxTree Tree, int Start), List<(Location Call, ISymbol? Receiver)>> _tried = [];
 
     public void AddPlace(IOperation call, CallSite site)
@@ -24,7 +19,7 @@ internal sealed class CallSurroundings(FactContext context, CancellationToken ca
             return;
         }
 
-        var contexts = ContextsOfCall(call, site.Failure, MaxCallerHops);
+        var contexts = ContextsOfCall(call, site.Failure);
         _contexts.Add(call, contexts);
         foreach (var use in contexts.SelectMany(c => c.Attempts).Distinct())
         {
@@ -78,41 +73,31 @@ internal sealed class CallSurroundings(FactContext context, CancellationToken ca
         return made.Failed.Any(f => f.Awaits) ? [] : null;
     }
 
-    private IReadOnlyList<CallContext> ContextsOfCall(IOperation call, Failure failure, int hops)
+    private IReadOnlyList<CallContext> ContextsOfCall(IOperation call, Failure failure) =>
+        [.. CallPath.FindAll(call, context, cancellationToken).Select(path => GetContext(path, failure))];
+
+    /// <summary>Combines the contexts along a path, from the outermost call inward. Code that was not followed may handle the failure.</summary>
+    private CallContext GetContext(CallPath path, Failure failure)
     {
-        var own = CallContext.ContextOfCall(call, failure, context, cancellationToken);
-        if (hops == 0 || SourceBodies.BodiesInCompilation(context).EnclosingMethod(call, cancellationToken) is not { } method)
+        var outer = path.IsCutShort ? new CallContext(CallOutcome.Unknown, IsPiped: false, [], []) : null;
+        IOperation? caller = null;
+        foreach (var call in path.Calls.Reverse())
         {
-            return [own];
+            var own = _ownContexts.GetOrAdd((call, failure), _ =>
+                CallContext.ContextOfCall(call, failure, context, cancellationToken)
+            );
+            own = caller is null ? own : own.ToldTo(caller, context, cancellationToken);
+            outer = outer is null ? own : own.Within(outer);
+            caller = call;
         }
 
-        var outer = OfCallers(method, failure, hops - 1);
-        return outer.Count == 0
-            ? [own]
-            : [.. outer.Select(o => own.ToldTo(o.Call, context, cancellationToken).Within(o.Context))];
-    }
-
-    private IReadOnlyList<(IInvocationOperation Call, CallContext Context)> OfCallers(
-        IMethodSymbol method,
-        Failure failure,
-        int hops
-    )
-    {
-        var key = (method.OriginalDefinition, failure, hops);
-        return _ofCallers.GetOrAdd(key, _ =>
-            [
-                .. Callers
-                    .Get(context)
-                    .FindInvocations(method, cancellationToken)
-                    .SelectMany(c => ContextsOfCall(c, failure, hops).Select(o => (c, o))),
-            ]
-        );
+        return outer!;
     }
 
     /// <summary>Try statements that have a substitute for the usual failure of the call, and let this one through to its caller.</summary>
     public IEnumerable<TryUse> PassedBy(IOperation call, Failure failure) =>
-        ContextsOfCall(call, Failure.Usual, MaxCallerHops)
-            .Zip(ContextsOfCall(call, failure, MaxCallerHops), (usual, other) =>
+        ContextsOfCall(call, Failure.Usual)
+            .Zip(ContextsOfCall(call, failure), (usual, other) =>
                 usual is { Outcome: CallOutcome.Substitutes, Attempts: [.., var attempt] }
                 && other.Outcome is CallOutcome.Propagates or CallOutcome.Rethrows
                     ? attempt

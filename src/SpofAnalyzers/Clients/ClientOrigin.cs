@@ -3,8 +3,6 @@ namespace SpofAnalyzers.Clients;
 /// <summary>Where an <c>HttpClient</c> value comes from.</summary>
 internal abstract record ClientOrigin
 {
-    private const int MaxHops = 5;
-
     /// <summary>Created here: <c>new HttpClient()</c>, or the unnamed client of the factory.</summary>
     public sealed record Creation(SyntaxTree Tree, int Position) : ClientOrigin;
 
@@ -16,64 +14,34 @@ internal abstract record ClientOrigin
 
     /// <summary>The origin of a value; null when it cannot be followed.</summary>
     public static ClientOrigin? OriginOfValue(IOperation? value, FactContext context, CancellationToken cancellationToken) =>
-        OriginOfValue(value, context, MaxHops, cancellationToken);
+        value is null
+            ? null
+            : ValueFlow
+                .SearchOrigins([value], _ => false, context, cancellationToken)
+                .GetNodes()
+                .Select(source => Classify(source, context, cancellationToken))
+                .FirstOrDefault(origin => origin is not null);
 
-    private static ClientOrigin? OriginOfValue(
-        IOperation? value,
-        FactContext context,
-        int hops,
-        CancellationToken cancellationToken
-    )
-    {
-        if (value is null || hops == 0)
+    private static ClientOrigin? Classify(IOperation value, FactContext context, CancellationToken cancellationToken) =>
+        value switch
         {
-            return null;
-        }
-
-        var core = value.Core();
-        switch (core)
-        {
-            case IObjectCreationOperation creation when context.Is(creation.Type, HttpMethods.HttpClient):
-                return new Creation(creation.Syntax.SyntaxTree, creation.Syntax.SpanStart);
-            case IInvalidOperation { Syntax: BaseObjectCreationExpressionSyntax } creation
-                when context.Is(creation.Type, HttpMethods.HttpClient):
-                return new Creation(creation.Syntax.SyntaxTree, creation.Syntax.SpanStart);
-            case IInvocationOperation { TargetMethod.Name: "CreateClient" } create
-                when FactoryCalls.IsCreateClient(create, context):
-                return OfFactory(create, context, cancellationToken);
-            case IInvocationOperation invocation
-                when SourceBodies.BodiesInCompilation(context).BodyOfMethod(invocation.TargetMethod, cancellationToken)
-                    is { } body:
-                return First(SourceBodies.Returned(body), context, hops, cancellationToken);
-            case IParameterReferenceOperation
+            IObjectCreationOperation
+            or IInvalidOperation { Syntax: BaseObjectCreationExpressionSyntax }
+                when context.Is(value.Type, HttpMethods.HttpClient) => new Creation(
+                value.Syntax.SyntaxTree,
+                value.Syntax.SpanStart
+            ),
+            IInvocationOperation create when FactoryCalls.IsCreateClient(create, context) => OfFactory(
+                create,
+                context,
+                cancellationToken
+            ),
+            IParameterReferenceOperation
             {
                 Parameter.ContainingSymbol: IMethodSymbol { MethodKind: not MethodKind.LambdaMethod } method
-            }:
-                return new Injected(method.ContainingType.OriginalDefinition);
-            case ILocalReferenceOperation local:
-                return OfLocal(local, context, hops, cancellationToken);
-            case IFieldReferenceOperation field:
-                return OfMember(field.Field, context, hops, cancellationToken);
-            case IPropertyReferenceOperation property:
-                return OfMember(property.Property, context, hops, cancellationToken);
-            case IConditionalAccessInstanceOperation instance:
-                return OriginOfValue(instance.Accessed(), context, hops - 1, cancellationToken);
-            case IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ImplicitReceiver } receiver:
-                return OriginOfValue(
-                    receiver.Ancestors().OfType<IObjectCreationOperation>().FirstOrDefault(),
-                    context,
-                    hops - 1,
-                    cancellationToken
-                );
-            case ICoalesceOperation coalesce:
-                return OriginOfValue(coalesce.Value, context, hops - 1, cancellationToken)
-                    ?? OriginOfValue(coalesce.WhenNull, context, hops - 1, cancellationToken);
-            case ISimpleAssignmentOperation assignment:
-                return OriginOfValue(assignment.Value, context, hops - 1, cancellationToken);
-            default:
-                return null;
-        }
-    }
+            } => new Injected(method.ContainingType.OriginalDefinition),
+            _ => null,
+        };
 
     private static ClientOrigin OfFactory(
         IInvocationOperation create,
@@ -84,49 +52,6 @@ internal abstract record ClientOrigin
         && ClientNames.NameOfClient(name, context, cancellationToken) is { Length: > 0 } known
             ? new Named(known)
             : new Creation(create.Syntax.SyntaxTree, create.Syntax.SpanStart);
-
-    private static ClientOrigin? OfLocal(
-        ILocalReferenceOperation local,
-        FactContext context,
-        int hops,
-        CancellationToken cancellationToken
-    )
-    {
-        if (
-            SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken) is { } initializer
-            && OriginOfValue(initializer, context, hops - 1, cancellationToken) is { } origin
-        )
-        {
-            return origin;
-        }
-
-        var assigned = local
-            .Root()
-            .Descendants()
-            .OfType<ISimpleAssignmentOperation>()
-            .Where(a =>
-                a.Target is ILocalReferenceOperation target && SymbolEqualityComparer.Default.Equals(target.Local, local.Local)
-            )
-            .Select(a => a.Value);
-        return First(assigned, context, hops, cancellationToken);
-    }
-
-    private static ClientOrigin? OfMember(ISymbol member, FactContext context, int hops, CancellationToken cancellationToken)
-    {
-        var sources = SourceBodies.BodiesInCompilation(context);
-        return
-            sources.Initializer(member, cancellationToken) is { } initializer
-            && OriginOfValue(initializer, context, hops - 1, cancellationToken) is { } origin
-            ? origin
-            : First(sources.Assignments(member, cancellationToken), context, hops, cancellationToken);
-    }
-
-    private static ClientOrigin? First(
-        IEnumerable<IOperation> values,
-        FactContext context,
-        int hops,
-        CancellationToken cancellationToken
-    ) => values.Select(v => OriginOfValue(v, context, hops - 1, cancellationToken)).FirstOrDefault(o => o is not null);
 }
 
 /// <summary>Calls of the client factory.</summary>

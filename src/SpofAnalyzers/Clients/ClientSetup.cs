@@ -20,7 +20,7 @@ internal sealed class ClientSetup(FactContext context, CancellationToken cancell
                 continue;
             }
 
-            var effect = ChainResilience.Read(member.Call, member.IsReadable, context, cancellationToken);
+            var effect = ChainResilience.Read(member, context, cancellationToken);
             HandlerStep.Take(member, effect, draft.Handlers, context);
             if (effect.RemovesAll)
             {
@@ -75,7 +75,7 @@ internal sealed class ClientSetup(FactContext context, CancellationToken cancell
 
             if (_sources.OfDelegate(argument.Value, cancellationToken) is { } body)
             {
-                ReadBody(draft, body, hops: 2);
+                ReadBody(draft, body);
             }
             else
             {
@@ -86,27 +86,28 @@ internal sealed class ClientSetup(FactContext context, CancellationToken cancell
         }
     }
 
-    private void ReadBody(ClientDraft draft, IOperation body, int hops)
+    private void ReadBody(ClientDraft draft, IOperation body)
     {
-        foreach (var assignment in body.DescendantsAndSelf().OfType<ISimpleAssignmentOperation>())
+        var bodies = Callees
+            .Get(context)
+            .Search(
+                [body],
+                code =>
+                    code.InThisFunction()
+                        .OfType<IInvocationOperation>()
+                        .Where(call => call.Arguments.Any(a => context.Is(a.Value.Core().Type, HttpMethods.HttpClient))),
+                cancellationToken
+            );
+        foreach (var assignment in bodies.GetNodes().SelectMany(b => b.DescendantsAndSelf()).OfType<ISimpleAssignmentOperation>())
         {
             Read(draft, assignment);
         }
 
-        if (hops == 0)
+        if (bodies.IsCutShort)
         {
-            return;
-        }
-
-        foreach (var call in body.InThisFunction().OfType<IInvocationOperation>())
-        {
-            if (
-                call.Arguments.Any(a => context.Is(a.Value.Core().Type, HttpMethods.HttpClient))
-                && _sources.BodyOfMethod(call.TargetMethod, cancellationToken) is { } configured
-            )
-            {
-                ReadBody(draft, configured, hops - 1);
-            }
+            draft.Addresses.Add(
+                AddressFact.Unknown("the client is configured by too many methods to trace", body.Syntax.GetLocation())
+            );
         }
     }
 

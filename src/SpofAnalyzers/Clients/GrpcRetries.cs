@@ -5,8 +5,6 @@ namespace SpofAnalyzers.Clients;
 /// <summary>Reads the retry and hedging policies in the service configuration of a gRPC channel.</summary>
 internal static class GrpcRetries
 {
-    private const int MaxHops = 3;
-
     /// <summary><c>GrpcChannelOptions.MaxRetryAttempts</c> where nobody sets it: no policy may try more often.</summary>
     private const int MostAttempts = 5;
 
@@ -25,14 +23,7 @@ internal static class GrpcRetries
             : ResilienceFact.Nothing;
         foreach (var configuration in body.AssignmentsTo("ServiceConfig"))
         {
-            sum = sum.And(
-                Policies(configuration.Value, MaxHops, context, cancellationToken).Select(OfPolicy).FirstOrDefault()
-                    ?? (
-                        configuration.Value.Core() is IObjectCreationOperation
-                            ? ResilienceFact.Nothing
-                            : ResilienceCombination.Unreadable(configuration.Syntax.GetLocation())
-                    )
-            );
+            sum = sum.And(ReadServiceConfig(configuration, context, cancellationToken));
         }
 
         return sum;
@@ -55,41 +46,26 @@ internal static class GrpcRetries
         return fact.At(policy.Syntax.GetLocation());
     }
 
-    /// <summary>Policies in the value, and in the locals, members and methods that it takes them from.</summary>
-    private static IEnumerable<IObjectCreationOperation> Policies(
-        IOperation value,
-        int hops,
+    private static ResilienceFact ReadServiceConfig(
+        ISimpleAssignmentOperation assignment,
         FactContext context,
         CancellationToken cancellationToken
     )
     {
-        var sources = SourceBodies.BodiesInCompilation(context);
-        foreach (var operation in value.DescendantsAndSelf())
+        var parts = ValueFlow.SearchParts(assignment.Value, context, cancellationToken);
+        if (
+            parts
+                .GetNodes()
+                .OfType<IObjectCreationOperation>()
+                .FirstOrDefault(c => c.Type?.Name is "RetryPolicy" or "HedgingPolicy") is
+            { } policy
+        )
         {
-            if (operation is IObjectCreationOperation { Type.Name: "RetryPolicy" or "HedgingPolicy" } policy)
-            {
-                yield return policy;
-            }
-
-            var followed =
-                hops == 0
-                    ? []
-                    : operation switch
-                    {
-                        ILocalReferenceOperation local => sources.Values(local.Local, cancellationToken),
-                        IFieldReferenceOperation field => sources.Values(field.Field, cancellationToken),
-                        IPropertyReferenceOperation { Instance: null } property => sources.Values(
-                            property.Property,
-                            cancellationToken
-                        ),
-                        IInvocationOperation call when sources.BodyOfMethod(call.TargetMethod, cancellationToken) is { } body =>
-                            SourceBodies.Returned(body),
-                        _ => Enumerable.Empty<IOperation>(),
-                    };
-            foreach (var found in followed.SelectMany(f => Policies(f, hops - 1, context, cancellationToken)))
-            {
-                yield return found;
-            }
+            return OfPolicy(policy);
         }
+
+        return assignment.Value.Core() is IObjectCreationOperation && !parts.IsCutShort
+            ? ResilienceFact.Nothing
+            : ResilienceCombination.Unreadable(assignment.Syntax.GetLocation());
     }
 }

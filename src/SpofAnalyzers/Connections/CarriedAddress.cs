@@ -3,13 +3,12 @@ namespace SpofAnalyzers.Connections;
 /// <summary>The address of a client in <see cref="LibraryModels"/>, followed through the settings objects that carry it.</summary>
 internal sealed class CarriedAddress(ClientApi api, FactContext context, CancellationToken cancellationToken)
 {
-    /// <summary>Settings in settings in settings; no library nests deeper.</summary>
-    private const int MaxDepth = 4;
+    private readonly FlowWalk _walk = new();
 
     /// <summary>What the client's own properties are set to, else what it is given; null when neither holds an address.</summary>
     public AddressFact? AddressOfClient(IOperation client, IReadOnlyCollection<IArgumentOperation> given) =>
         OfSettings(client, isOwn: true)
-        ?? OfArguments(given, MaxDepth)
+        ?? OfArguments(given)
         ?? given
             .Select(a =>
                 ObjectSettings.Lambda(a.Value) is { Symbol.Parameters: [.., { Type.Name: var options }] } lambda
@@ -22,13 +21,13 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
     public static bool IsSettings(ITypeSymbol type, LibraryModels models) =>
         type is INamedTypeSymbol { InstanceConstructors: [var constructor, ..] } && models.Connection(constructor) is not null;
 
-    private AddressFact? OfArguments(IReadOnlyCollection<IArgumentOperation> arguments, int depth)
+    private AddressFact? OfArguments(IReadOnlyCollection<IArgumentOperation> arguments)
     {
         foreach (var carrier in api.Address.Parameters)
         {
             if (
                 arguments.FirstOrDefault(a => a.Parameter?.Name == carrier) is { } argument
-                && Follow(argument.Value, depth) is { } address
+                && Follow(argument.Value) is { } address
             )
             {
                 return address;
@@ -39,17 +38,17 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
     }
 
     /// <summary>The address in a value: a text, an address, several of them, a section, a region, or an object that carries one of these.</summary>
-    private AddressFact? Follow(IOperation value, int depth)
+    private AddressFact? Follow(IOperation value) =>
+        _walk.Follow(
+            () => Read(value.Core()),
+            AddressFact.Unknown("the value passes through too many assignments to trace", value.Syntax.GetLocation())
+        );
+
+    private AddressFact? Read(IOperation core)
     {
-        var core = value.Core();
         if (WrittenLists.AreOfText(core.Type))
         {
             return ValueFlow.ResolveAddress(core, context, cancellationToken);
-        }
-
-        if (depth == 0)
-        {
-            return null;
         }
 
         if (ConfigurationReads.IsConfiguration(core.Type))
@@ -83,14 +82,14 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
             return lambda
                 .Body.Descendants()
                 .OfType<IReturnOperation>()
-                .Select(r => r.ReturnedValue is { } returned ? Follow(returned, depth - 1) : null)
+                .Select(r => r.ReturnedValue is { } returned ? Follow(returned) : null)
                 .FirstOrDefault(a => a is not null);
         }
 
-        return Several(core, depth) ?? OfObject(core, depth);
+        return Several(core) ?? OfObject(core);
     }
 
-    private AddressFact? OfObject(IOperation value, int depth)
+    private AddressFact? OfObject(IOperation value)
     {
         if (
             value is IFieldReferenceOperation or IPropertyReferenceOperation
@@ -100,15 +99,15 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
                 is { } written
         )
         {
-            return Follow(written, depth - 1);
+            return Follow(written);
         }
 
         var origin = ObjectSettings.SettingsOfObject(value).Origin;
         return OfSettings(value, isOwn: false)
             ?? origin switch
             {
-                IObjectCreationOperation creation => OfArguments(creation.Arguments, depth - 1),
-                IInvocationOperation { Instance: null } factory => OfArguments(factory.Arguments, depth - 1),
+                IObjectCreationOperation creation => OfArguments(creation.Arguments),
+                IInvocationOperation { Instance: null } factory => OfArguments(factory.Arguments),
                 _ => null,
             }
             ?? OfOptions(value);
@@ -133,7 +132,7 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
         return entries
             .Concat(properties)
             .OfType<IOperation>()
-            .Select(value => Follow(value, MaxDepth - 1))
+            .Select(Follow)
             .FirstOrDefault(address => address is not null);
     }
 
@@ -177,11 +176,11 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
     }
 
     /// <summary>A list of hosts that are objects of the library.</summary>
-    private AddressFact? Several(IOperation value, int depth)
+    private AddressFact? Several(IOperation value)
     {
         var facts = WrittenLists
             .Elements(ObjectSettings.SettingsOfObject(value).Origin ?? value)
-            ?.Select(e => Follow(e, depth - 1))
+            ?.Select(e => Follow(e))
             .ToList();
         return facts is null or { Count: 0 } ? null
             : facts.TrueForAll(f => f is { Text: not null, Key: null })

@@ -7,41 +7,33 @@ internal sealed record CloudRegion(string Name, Location Location)
 {
     private const string AmazonRegion = "Amazon.RegionEndpoint";
 
-    private const int MaxHops = 4;
-
     /// <summary>Follows a value to the region that it is; null when configuration, the environment or a caller decides.</summary>
     public static CloudRegion? Read(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
-        var core = value.Core();
-        for (var hops = 0; hops < MaxHops; hops++)
+        var origin = new FlowSearch<IOperation>([value.Core()], GetSource).GetEnds().FirstOrDefault();
+        if (
+            origin is IFieldReferenceOperation { Field: { IsStatic: true } field }
+            && context.Is(field.ContainingType, AmazonRegion)
+        )
         {
-            switch (core)
-            {
-                case IFieldReferenceOperation { Field: { IsStatic: true } field }
-                    when context.Is(field.ContainingType, AmazonRegion):
-                    return new(field.Name, core.Syntax.GetLocation());
-                case IFieldReferenceOperation { Field: { IsConst: false } field }
-                    when MemberWrites.WritesInCompilation(context).SingleValue(field.OriginalDefinition, cancellationToken)
-                        is { } written:
-                    core = written.Core();
-                    break;
-                case ILocalReferenceOperation { Local.IsConst: false } local when LocalWrites.Single(local) is { } written:
-                    core = written.Core();
-                    break;
-                case IInvocationOperation { TargetMethod: { Name: "GetBySystemName" } method, Arguments: [var name] }
-                    when context.Is(method.ContainingType, AmazonRegion):
-                    core = name.Value.Core();
-                    break;
-                default:
-                    return
-                        core.Type?.SpecialType == SpecialType.System_String
-                        && ValueFlow.ResolveAddress(core, context, cancellationToken)
-                            is { Source: AddressSource.Literal, IsPartial: false, Text: { Length: > 0 } text } fact
-                        ? new(text, fact.Location)
-                        : null;
-            }
+            return new(field.Name, origin.Syntax.GetLocation());
         }
 
-        return null;
+        return
+            origin?.Type?.SpecialType == SpecialType.System_String
+            && ValueFlow.ResolveAddress(origin, context, cancellationToken)
+                is { Source: AddressSource.Literal, IsPartial: false, Text: { Length: > 0 } text } fact
+            ? new(text, fact.Location)
+            : null;
+
+        IEnumerable<IOperation> GetSource(IOperation region) =>
+            region switch
+            {
+                { Type.SpecialType: SpecialType.System_String } => [],
+                IFieldReferenceOperation known when context.Is(known.Field.ContainingType, AmazonRegion) => [],
+                IInvocationOperation { TargetMethod: { Name: "GetBySystemName" } method, Arguments: [var name] }
+                    when context.Is(method.ContainingType, AmazonRegion) => [name.Value.Core()],
+                _ => ValueFlow.GetOnlySource(region, context, cancellationToken) is { } source ? [source] : [],
+            };
     }
 }

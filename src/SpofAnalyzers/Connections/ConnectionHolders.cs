@@ -6,46 +6,41 @@ namespace SpofAnalyzers.Connections;
 /// </summary>
 internal sealed class ConnectionHolders(FactContext context, CancellationToken cancellationToken)
 {
-    /// <summary>Steps from the client to its registration; more are not followed.</summary>
-    private const int MaxSteps = 12;
-
     /// <summary>Members of every object, and those that end it: they need nothing of what the client connects to.</summary>
     private static readonly string[] Idle = ["ToString", "GetHashCode", "GetType", "Equals", "Dispose", "DisposeAsync"];
 
+    private readonly FlowWalk _walk = new();
     private readonly HashSet<string> _types = new(StringComparer.Ordinal);
 
     /// <summary>Simple names of the types by which others are handed the client; complete after <see cref="IsUsed"/>.</summary>
     public IReadOnlyCollection<string> Types => _types;
 
     /// <summary>True when the code around it uses the client; false when it only registers or drops it.</summary>
-    public bool IsUsed(IOperation client) => IsValueUsed(client, MaxSteps);
+    public bool IsUsed(IOperation client) => IsValueUsed(client);
 
-    private bool IsValueUsed(IOperation value, int steps)
+    private bool IsValueUsed(IOperation value) => _walk.Follow(() => IsUsedByParent(value), unknown: true);
+
+    private bool IsUsedByParent(IOperation value)
     {
-        if (steps-- == 0)
-        {
-            return true;
-        }
-
         switch (value.Parent)
         {
             case IExpressionStatementOperation:
                 return false;
             case IConversionOperation or ICoalesceOperation or IConditionalOperation or IAwaitOperation:
-                return IsValueUsed(value.Parent, steps);
+                return IsValueUsed(value.Parent);
             case IVariableInitializerOperation { Parent: IVariableDeclaratorOperation variable }:
-                return IsReferenceUsed(variable.Symbol, value, steps);
+                return IsReferenceUsed(variable.Symbol, value);
             case IFieldInitializerOperation { InitializedFields: [var field] }:
-                return IsMemberUsed(field, steps);
+                return IsMemberUsed(field);
             case IPropertyInitializerOperation { InitializedProperties: [var property] }:
-                return IsMemberUsed(property, steps);
+                return IsMemberUsed(property);
             case IAssignmentOperation assignment when assignment.Value == value:
                 return assignment.Target switch
                 {
                     IDiscardOperation => false,
-                    ILocalReferenceOperation local => IsReferenceUsed(local.Local, value, steps),
-                    IFieldReferenceOperation field => IsMemberUsed(field.Field, steps),
-                    IPropertyReferenceOperation property => IsMemberUsed(property.Property, steps),
+                    ILocalReferenceOperation local => IsReferenceUsed(local.Local, value),
+                    IFieldReferenceOperation field => IsMemberUsed(field.Field),
+                    IPropertyReferenceOperation property => IsMemberUsed(property.Property),
                     _ => true,
                 };
             case IAssignmentOperation:
@@ -54,24 +49,24 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
                 return false;
             case IArgumentOperation { Parent: IObjectCreationOperation { Type: { } wrapper } creation }:
                 _types.Add(wrapper.Name);
-                return creation.Parent is IExpressionStatementOperation || IsValueUsed(creation, steps);
+                return creation.Parent is IExpressionStatementOperation || IsValueUsed(creation);
             case IArgumentOperation { Parent: IInvocationOperation call } argument:
                 return call.TargetMethod.IsExtensionMethod && argument.Parameter?.Ordinal == 0
-                    ? IsCallUsed(call, steps)
+                    ? IsCallUsed(call)
                     : !IsRegistration(call);
             case IInvocationOperation call when call.Instance == value:
-                return IsCallUsed(call, steps);
+                return IsCallUsed(call);
             case IConditionalAccessOperation access when access.Operation == value:
                 return access.WhenNotNull is not IInvocationOperation { TargetMethod.Name: var name } || !Idle.Contains(name);
             case IReturnOperation:
-                return IsAnswerUsed(value, steps);
+                return IsAnswerUsed(value);
             default:
                 return true;
         }
     }
 
     /// <summary>A call on the client: it reaches out, or it only makes another object of the library that will.</summary>
-    private bool IsCallUsed(IInvocationOperation call, int steps)
+    private bool IsCallUsed(IInvocationOperation call)
     {
         var method = call.TargetMethod;
         if (Idle.Contains(method.Name))
@@ -86,7 +81,7 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
                 IsMaker(method.Name)
                 && SymbolEqualityComparer.Default.Equals(method.ReturnType.ContainingAssembly, method.ContainingAssembly)
             );
-        return !isMaking || IsValueUsed(call, steps);
+        return !isMaking || IsValueUsed(call);
     }
 
     private static bool IsSettings(string type) =>
@@ -96,12 +91,12 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
         Array.Exists(["Build", "Get", "Create"], verb => method.StartsWith(verb, StringComparison.Ordinal))
         && !method.EndsWith("Async", StringComparison.Ordinal);
 
-    /// <summary>What a method or lambda answers with: for a registration the service, for the only call of a method what that call gives.</summary>
-    private bool IsAnswerUsed(IOperation value, int steps)
+    /// <summary>What a method or lambda answers with: for a registration the service, for a method the results of its calls.</summary>
+    private bool IsAnswerUsed(IOperation value)
     {
         if (SourceBodies.BodiesInCompilation(context).EnclosingMethod(value, cancellationToken) is { } method)
         {
-            return Callers.Get(context).FindOnly(method, cancellationToken) is not { } call || IsValueUsed(call, steps);
+            return Callers.Get(context).FindAll(method, cancellationToken)?.Any(IsValueUsed) ?? true;
         }
 
         var lambda = value.Parent;
@@ -128,18 +123,10 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
         return _types.Count > 0;
     }
 
-    private bool IsReferenceUsed(ILocalSymbol local, IOperation value, int steps) =>
-        value
-            .Root()
-            .Descendants()
-            .Any(o =>
-                o is ILocalReferenceOperation reference
-                && SymbolEqualityComparer.Default.Equals(reference.Local, local)
-                && IsValueUsed(reference, steps)
-            );
+    private bool IsReferenceUsed(ILocalSymbol local, IOperation value) => ValueFlow.FindReads(local, value).Any(IsValueUsed);
 
     /// <summary>A member that only its own type can see is used where that type does something with it.</summary>
-    private bool IsMemberUsed(ISymbol member, int steps)
+    private bool IsMemberUsed(ISymbol member)
     {
         if (member.DeclaredAccessibility != Accessibility.Private)
         {
@@ -156,7 +143,7 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
                     && (
                         SourceBodies.BodiesInCompilation(context).At(TreeNames.Qualified(name), cancellationToken)
                             is not { } reference
-                        || IsValueUsed(reference, steps)
+                        || IsValueUsed(reference)
                     )
                 )
                 {

@@ -6,8 +6,6 @@ namespace SpofAnalyzers.Connections;
 /// </summary>
 internal sealed class StrategyBlocks
 {
-    private const int MaxDepth = 4;
-
     private static readonly string[] Runs = ["Execute", "ExecuteAsync", "ExecuteInTransaction", "ExecuteInTransactionAsync"];
 
     private readonly HashSet<string> _names = new(StringComparer.Ordinal);
@@ -16,44 +14,24 @@ internal sealed class StrategyBlocks
     private readonly HashSet<string> _wrappers = new(StringComparer.Ordinal);
 
     /// <summary>True when a block calls code that it is given, which may be anything.</summary>
-    private readonly bool _isOpen;
+    private bool _isOpen;
 
     private StrategyBlocks(FactContext context, CancellationToken cancellationToken)
     {
-        var reached = new HashSet<string>(StringComparer.Ordinal);
-        var runs = Calls(Runs, context, cancellationToken).FindAll(IsStrategy);
-        for (var depth = 0; depth < MaxDepth && runs.Count > 0; depth++)
+        var runs = new FlowSearch<IInvocationOperation>(Calls(Runs, context, cancellationToken).Where(IsStrategy), run =>
+            FindWrapperCalls(run, context, cancellationToken)
+        );
+        var named = runs.GetNodes()
+            .SelectMany(run => ((InvocationExpressionSyntax)run.Syntax).ArgumentList.DescendantNodes().OfType<SimpleNameSyntax>())
+            .Select(n => n.Identifier.ValueText)
+            .ToList();
+        _isOpen |= runs.IsCutShort;
+        if (!_isOpen && named.Count > 0)
         {
-            var wrappers = new HashSet<string>(StringComparer.Ordinal);
-            foreach (var run in runs)
-            {
-                reached.UnionWith(
-                    ((InvocationExpressionSyntax)run.Syntax)
-                        .ArgumentList.DescendantNodes()
-                        .OfType<SimpleNameSyntax>()
-                        .Select(n => n.Identifier.ValueText)
-                );
-                var foreign = run.Arguments.SelectMany(a => Delegates(a.Value)).ToArray();
-                var wrapper = foreign.Length == 0 ? null : WrapperOf(foreign);
-                _isOpen |= foreign.Length > 0 && wrapper is null;
-                wrappers.UnionWith(wrapper is null ? [] : [wrapper]);
-            }
-
-            wrappers.ExceptWith(_wrappers);
-            _wrappers.UnionWith(wrappers);
-            runs = Calls(wrappers, context, cancellationToken).FindAll(c => !c.TargetMethod.DeclaringSyntaxReferences.IsEmpty);
-            _isOpen |= wrappers.Any(w => !runs.Exists(r => r.TargetMethod.Name == w));
+            var reached = Callees.Get(context).SearchNames(named, cancellationToken);
+            _names.UnionWith(reached.GetNodes());
+            _isOpen = reached.IsCutShort;
         }
-
-        _isOpen |= runs.Count > 0;
-        for (var depth = 0; depth < MaxDepth && reached.Count > 0 && !_isOpen; depth++)
-        {
-            _names.UnionWith(reached);
-            reached = CalledBy(reached, context, cancellationToken);
-            reached.ExceptWith(_names);
-        }
-
-        _isOpen |= reached.Count > 0;
     }
 
     public static StrategyBlocks BlocksInCompilation(FactContext context, CancellationToken cancellationToken) =>
@@ -138,22 +116,23 @@ internal sealed class StrategyBlocks
             : null;
     }
 
-    private static HashSet<string> CalledBy(HashSet<string> methods, FactContext context, CancellationToken cancellationToken)
+    /// <summary>If the call passes on a delegate parameter of its method, records that method as a wrapper and returns its calls.</summary>
+    private List<IInvocationOperation> FindWrapperCalls(
+        IInvocationOperation run,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var called = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var tree in context.Compilation.SyntaxTrees)
+        var foreign = run.Arguments.SelectMany(a => Delegates(a.Value)).ToArray();
+        if (WrapperOf(foreign) is not { } wrapper)
         {
-            foreach (var method in tree.GetRoot(cancellationToken).DescendantNodes().OfType<MethodDeclarationSyntax>())
-            {
-                if (methods.Contains(method.Identifier.ValueText))
-                {
-                    called.UnionWith(
-                        method.DescendantNodes().OfType<InvocationExpressionSyntax>().Select(TreeNames.NameOf).OfType<string>()
-                    );
-                }
-            }
+            _isOpen |= foreign.Length > 0;
+            return [];
         }
 
-        return called;
+        _wrappers.Add(wrapper);
+        var calls = Calls([wrapper], context, cancellationToken).FindAll(c => !c.TargetMethod.DeclaringSyntaxReferences.IsEmpty);
+        _isOpen |= calls.Count == 0;
+        return calls;
     }
 }

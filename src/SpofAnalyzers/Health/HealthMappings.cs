@@ -23,23 +23,6 @@ internal static class HealthMappings
             : null;
 
     /// <summary>True when the call, or the only call of the method around it, is reached in development only.</summary>
-    public static bool IsForDevelopment(IOperation call, FactContext context, CancellationToken cancellationToken)
-    {
-        for (var hops = 0; hops < 3; hops++)
-        {
-            if (DevelopmentOnly.Covers(call))
-            {
-                return true;
-            }
-
-            if (Callers.Get(context).FindOnlyCaller(call, cancellationToken) is not { } caller)
-            {
-                return false;
-            }
-
-            call = caller;
-        }
-
-        return false;
-    }
+    public static bool IsForDevelopment(IOperation call, FactContext context, CancellationToken cancellationToken) =>
+        Callers.Get(context).SearchOnlyCallers(call, cancellationToken).Any(DevelopmentOnly.Covers) == true;
 }

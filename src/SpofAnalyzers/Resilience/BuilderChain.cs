@@ -6,11 +6,10 @@ namespace SpofAnalyzers.Resilience;
 /// </summary>
 internal sealed class BuilderChain
 {
-    private const int MaxHops = 4;
-
     private readonly FactContext _context;
     private readonly SourceBodies _sources;
     private readonly CancellationToken _cancellationToken;
+    private readonly FlowWalk _walk = new();
     private readonly HashSet<IOperation> _seen = [];
     private readonly List<BuilderMember> _members = [];
 
@@ -35,7 +34,7 @@ internal sealed class BuilderChain
     )
     {
         var chain = new BuilderChain(context, cancellationToken);
-        chain.Follow(builder, MaxHops);
+        chain.Follow(builder);
         return chain._members;
     }
 
@@ -48,13 +47,13 @@ internal sealed class BuilderChain
     )
     {
         var chain = new BuilderChain(context, cancellationToken);
-        chain.FollowParameter(builder, body, MaxHops);
+        chain.FollowParameter(builder, body);
         return chain._members;
     }
 
-    private void Follow(IOperation builder, int hops)
+    private void Follow(IOperation builder)
     {
-        if (hops == 0 || !_seen.Add(builder))
+        if (!_seen.Add(builder))
         {
             return;
         }
@@ -62,24 +61,24 @@ internal sealed class BuilderChain
         switch (builder.User())
         {
             case IArgumentOperation { Parent: IInvocationOperation member } argument:
-                Receive(member, argument.Parameter, hops);
+                Receive(member, argument.Parameter);
                 break;
             case IInvocationOperation member:
-                Receive(member, member.TargetMethod.Extended(), hops);
+                Receive(member, member.TargetMethod.Extended());
                 break;
             case IVariableInitializerOperation { Parent: IVariableDeclaratorOperation variable }:
-                FollowLocal(variable.Symbol, builder, hops);
+                FollowLocal(variable.Symbol, builder);
                 break;
             case ISimpleAssignmentOperation { Target: ILocalReferenceOperation local }:
-                FollowLocal(local.Local, builder, hops);
+                FollowLocal(local.Local, builder);
                 break;
             case IReturnOperation:
-                FollowOut(builder, hops);
+                FollowOut(builder);
                 break;
         }
     }
 
-    private void Receive(IInvocationOperation member, IParameterSymbol? parameter, int hops)
+    private void Receive(IInvocationOperation member, IParameterSymbol? parameter)
     {
         if (!_seen.Add(member))
         {
@@ -92,43 +91,54 @@ internal sealed class BuilderChain
         {
             var outer = _wrapper;
             _wrapper ??= member;
-            FollowParameter(parameter.OriginalDefinition, body, hops - 1);
+            Cross(member, () => FollowParameter(parameter.OriginalDefinition, body));
             _wrapper = outer;
         }
 
         if (IsBuilder(member.Type))
         {
             _seen.Remove(member);
-            Follow(member, hops);
+            Follow(member);
         }
     }
 
-    private void FollowParameter(IParameterSymbol parameter, IOperation body, int hops)
+    private void FollowParameter(IParameterSymbol parameter, IOperation body)
     {
         foreach (var use in body.Descendants().OfType<IParameterReferenceOperation>().ToList())
         {
             if (SymbolsAcross.Comparer.Equals(use.Parameter, parameter))
             {
-                Follow(use, hops);
+                Follow(use);
             }
         }
     }
 
-    private void FollowLocal(ILocalSymbol local, IOperation origin, int hops)
+    private void FollowLocal(ILocalSymbol local, IOperation origin)
     {
-        foreach (var use in origin.Root().Descendants().OfType<ILocalReferenceOperation>().ToList())
+        foreach (var use in ValueFlow.FindReads(local, origin))
         {
-            if (
-                SymbolEqualityComparer.Default.Equals(use.Local, local)
-                && use.Parent is not ISimpleAssignmentOperation { Target: ILocalReferenceOperation }
-            )
-            {
-                Follow(use, hops);
-            }
+            Follow(use);
         }
     }
 
-    private void FollowOut(IOperation builder, int hops)
+    /// <summary>Follows the builder into or out of a method. At the limit of the walk, records the call as cut short.</summary>
+    private void Cross(IInvocationOperation call, Action follow)
+    {
+        var isFollowed = _walk.Follow(
+            () =>
+            {
+                follow();
+                return true;
+            },
+            unknown: false
+        );
+        if (!isFollowed)
+        {
+            _members.Add(new(call, IsReadable: false, _wrapper ?? call, _exits) { IsCutShort = true });
+        }
+    }
+
+    private void FollowOut(IOperation builder)
     {
         // What a wrapper returns goes to the call that was followed into it, not to those of other clients.
         if (
@@ -144,7 +154,7 @@ internal sealed class BuilderChain
         {
             var inner = _exits;
             _exits = inner.Add(call);
-            Follow(call, hops - 1);
+            Cross(call, () => Follow(call));
             _exits = inner;
         }
     }
@@ -168,4 +178,8 @@ internal readonly record struct BuilderMember(
     bool IsReadable,
     IInvocationOperation Entry,
     ImmutableArray<IInvocationOperation> Exits
-);
+)
+{
+    /// <summary>True if the builder was not followed beyond this call.</summary>
+    public bool IsCutShort { get; init; }
+}

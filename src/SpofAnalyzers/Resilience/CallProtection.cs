@@ -6,8 +6,6 @@ namespace SpofAnalyzers.Resilience;
 /// <param name="Pipeline">The pipeline, policy or wrapper that executes the call; null when none does.</param>
 internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, ResilienceFact? Pipeline)
 {
-    private const int MaxWrapperHops = 2;
-
     /// <summary>Try statements whose handlers the failure of the call reaches, innermost first.</summary>
     public IReadOnlyList<ITryOperation> Attempts { get; init; } = [];
 
@@ -31,13 +29,13 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         Failure failure,
         FactContext context,
         CancellationToken cancellationToken
-    ) => ProtectionOfCall(call, failure, context, MaxWrapperHops, cancellationToken);
+    ) => ProtectionOfCall(call, failure, context, new FlowWalk(), cancellationToken);
 
     private static CallProtection ProtectionOfCall(
         IOperation call,
         Failure failure,
         FactContext context,
-        int hops,
+        FlowWalk walk,
         CancellationToken cancellationToken
     )
     {
@@ -82,7 +80,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                         return Result();
                     }
 
-                    var added = ReadExecutor(executor, failure, context, hops, cancellationToken);
+                    var added = ReadExecutor(executor, failure, context, walk, cancellationToken);
                     if (added is not null)
                     {
                         pipeline = pipeline is null ? added : added.And(pipeline);
@@ -204,7 +202,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         IInvocationOperation executor,
         Failure failure,
         FactContext context,
-        int hops,
+        FlowWalk walk,
         CancellationToken cancellationToken
     )
     {
@@ -228,7 +226,10 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             return isOpen ? ResilienceCombination.Unreadable(executor.Syntax.GetLocation()) : null;
         }
 
-        return hops > 0 ? ReadWrapper(body, failure, context, hops - 1, cancellationToken) : null;
+        return walk.Follow(
+            () => ReadWrapper(body, failure, context, walk, cancellationToken),
+            ResilienceCombination.Unreadable(executor.Syntax.GetLocation())
+        );
     }
 
     /// <summary>Mapping and authorization know policies and fallbacks of another kind.</summary>
@@ -240,7 +241,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         IOperation body,
         Failure failure,
         FactContext context,
-        int hops,
+        FlowWalk walk,
         CancellationToken cancellationToken
     )
     {
@@ -253,8 +254,8 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                 a.Value.Core() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate }
             );
             var around =
-                runsDelegate ? ProtectionOfCall(call, failure, context, hops, cancellationToken)
-                : handsOn && ReadExecutor(call, failure, context, hops, cancellationToken) is { } executed
+                runsDelegate ? ProtectionOfCall(call, failure, context, walk, cancellationToken)
+                : handsOn && ReadExecutor(call, failure, context, walk, cancellationToken) is { } executed
                     ? new CallProtection(CallOutcome.Propagates, false, executed)
                 : null;
             if (around is null)

@@ -48,6 +48,12 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
         return isNamed ? new(ResilienceCombination.Unreadable(member.Syntax.GetLocation()), false) : default;
     }
 
+    /// <summary>Reads a member of a builder chain. A chain that is cut short may add anything.</summary>
+    public static ChainResilience Read(BuilderMember member, FactContext context, CancellationToken cancellationToken) =>
+        member.IsCutShort
+            ? new(ResilienceCombination.Unreadable(member.Call.Syntax.GetLocation()), false)
+            : Read(member.Call, member.IsReadable, context, cancellationToken);
+
     private static ChainResilience FromResilienceExtensions(
         IInvocationOperation member,
         FactContext context,

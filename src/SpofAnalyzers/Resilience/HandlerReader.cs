@@ -9,7 +9,6 @@ internal static class HandlerReader
     private const string DelegatingHandler = "System.Net.Http.DelegatingHandler";
     private const string ResilienceHandler = "Microsoft.Extensions.Http.Resilience.ResilienceHandler";
     private const string PolicyHandler = "Microsoft.Extensions.Http.PolicyHttpMessageHandler";
-    private const int MaxHops = 6;
 
     /// <summary>Reads a handler type that the container or a factory creates.</summary>
     public static ResilienceFact Read(ITypeSymbol handler, Location use, FactContext context, CancellationToken cancellationToken)
@@ -34,59 +33,51 @@ internal static class HandlerReader
 
     /// <summary>Reads the expression that creates a handler, inner handlers included.</summary>
     public static ResilienceFact Read(IOperation value, FactContext context, CancellationToken cancellationToken) =>
-        Read(value, context, MaxHops, cancellationToken);
+        ReadOneOf([value], value, context, new FlowWalk(), cancellationToken);
 
     /// <summary>Reads the handlers that a delegate returns.</summary>
     public static ResilienceFact ReadReturned(IOperation function, FactContext context, CancellationToken cancellationToken) =>
         SourceBodies.BodiesInCompilation(context).OfDelegate(function, cancellationToken) is { } body
-            ? Any(SourceBodies.Returned(body), function, context, MaxHops, cancellationToken)
+            ? ReadOneOf(SourceBodies.Returned(body), function, context, new FlowWalk(), cancellationToken)
             : ResilienceCombination.Unreadable(function.Syntax.GetLocation());
 
-    private static ResilienceFact Read(IOperation value, FactContext context, int hops, CancellationToken cancellationToken)
-    {
-        var core = value.Core();
-        var here = core.Syntax.GetLocation();
-        if (hops == 0)
-        {
-            return ResilienceCombination.Unreadable(here);
-        }
-
-        var sources = SourceBodies.BodiesInCompilation(context);
-        switch (core)
-        {
-            case IObjectCreationOperation { Type: { } type } creation:
-                return Created(creation, type, context, hops, cancellationToken);
-            case IInvocationOperation invocation
-                when sources.BodyOfMethod(invocation.TargetMethod, cancellationToken) is { } body:
-                return Any(SourceBodies.Returned(body), core, context, hops, cancellationToken);
-            case IInvocationOperation { TargetMethod.Name: "GetRequiredService" or "GetService", Type: { } type }:
-                return Read(type, here, context, cancellationToken);
-            case IConditionalOperation { WhenFalse: { } otherwise } conditional:
-                return Any([conditional.WhenTrue, otherwise], core, context, hops, cancellationToken);
-            case ILocalReferenceOperation local:
-                return Any(sources.Values(local.Local, cancellationToken), core, context, hops, cancellationToken);
-            case IFieldReferenceOperation field:
-                return Any(sources.Values(field.Field, cancellationToken), core, context, hops, cancellationToken);
-            case IPropertyReferenceOperation property:
-                return Any(sources.Values(property.Property, cancellationToken), core, context, hops, cancellationToken);
-            default:
-                return ResilienceCombination.Unreadable(here);
-        }
-    }
-
-    private static ResilienceFact Any(
+    private static ResilienceFact ReadOneOf(
         IEnumerable<IOperation> values,
         IOperation use,
         FactContext context,
-        int hops,
+        FlowWalk walk,
         CancellationToken cancellationToken
-    ) => values.Select(v => Read(v, context, hops - 1, cancellationToken)).OneOf(use);
+    ) =>
+        ValueFlow
+            .SearchOrigins(values, _ => false, context, cancellationToken)
+            .ReadOneOf(
+                origin =>
+                    origin switch
+                    {
+                        IObjectCreationOperation { Type: { } type } creation => Created(
+                            creation,
+                            type,
+                            context,
+                            walk,
+                            cancellationToken
+                        ),
+                        IInvocationOperation { TargetMethod.Name: "GetRequiredService" or "GetService", Type: { } type } => Read(
+                            type,
+                            origin.Syntax.GetLocation(),
+                            context,
+                            cancellationToken
+                        ),
+                        _ => ResilienceCombination.Unreadable(origin.Syntax.GetLocation()),
+                    },
+                use,
+                walk
+            );
 
     private static ResilienceFact Created(
         IObjectCreationOperation creation,
         ITypeSymbol type,
         FactContext context,
-        int hops,
+        FlowWalk walk,
         CancellationToken cancellationToken
     )
     {
@@ -122,7 +113,7 @@ internal static class HandlerReader
                     .Arguments.Select(a => a.Value)
                     .Where(v => context.IsOrInherits(v.Core().Type, "System.Net.Http.HttpMessageHandler"))
             );
-        return inner.Aggregate(own, (sum, handler) => sum.And(Read(handler, context, hops - 1, cancellationToken)));
+        return inner.Aggregate(own, (sum, handler) => sum.And(ReadOneOf([handler], handler, context, walk, cancellationToken)));
     }
 
     private static IEnumerable<IMethodSymbol> OwnSendMethods(ITypeSymbol handler, FactContext context)

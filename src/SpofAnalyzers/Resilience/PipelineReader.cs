@@ -3,24 +3,28 @@ namespace SpofAnalyzers.Resilience;
 /// <summary>Reads which Polly 8 strategies a pipeline builder receives.</summary>
 internal static class PipelineReader
 {
-    private const int MaxHops = 3;
     private const int DefaultRetries = 3;
 
     /// <summary>Strategies that a <c>configure</c> delegate adds; an empty delegate adds nothing.</summary>
     public static ResilienceFact ReadDelegate(IOperation configure, FactContext context, CancellationToken cancellationToken) =>
         SourceBodies.BodiesInCompilation(context).OfDelegate(configure, cancellationToken) is { } body
-            ? ReadBody(body, context, MaxHops, cancellationToken)
+            ? ReadBody(body, context, new FlowWalk(), cancellationToken)
             : ResilienceCombination.Unreadable(configure.Syntax.GetLocation());
 
     /// <summary>Strategies of <c>new ResiliencePipelineBuilder().AddX().AddY()</c>, a chain or a local that was added to.</summary>
-    public static ResilienceFact ReadBuilder(IOperation builder, FactContext context, CancellationToken cancellationToken)
+    public static ResilienceFact ReadBuilder(
+        IOperation builder,
+        FactContext context,
+        FlowWalk walk,
+        CancellationToken cancellationToken
+    )
     {
         var sum = ResilienceFact.Nothing;
         var current = builder.Core();
         while (current is IInvocationOperation link)
         {
             // What is added last stands innermost.
-            sum = Strategy(link, context, MaxHops, cancellationToken).And(sum);
+            sum = Strategy(link, context, walk, cancellationToken).And(sum);
             if (link.Receiver() is not { } receiver)
             {
                 break;
@@ -32,7 +36,7 @@ internal static class PipelineReader
         return current switch
         {
             IObjectCreationOperation => sum,
-            ILocalReferenceOperation local => AddedTo(local, context, cancellationToken).And(sum),
+            ILocalReferenceOperation local => AddedTo(local, context, walk, cancellationToken).And(sum),
             _ => ResilienceCombination.Unreadable(current.Syntax.GetLocation()).And(sum),
         };
     }
@@ -40,13 +44,17 @@ internal static class PipelineReader
     private static ResilienceFact AddedTo(
         ILocalReferenceOperation local,
         FactContext context,
+        FlowWalk walk,
         CancellationToken cancellationToken
     )
     {
         var sum =
             SourceBodies.BodiesInCompilation(context).Initializer(local.Local, cancellationToken) is { } initializer
             && initializer.Core() is not IObjectCreationOperation
-                ? ReadBuilder(initializer, context, cancellationToken)
+                ? walk.Follow(
+                    () => ReadBuilder(initializer, context, walk, cancellationToken),
+                    ResilienceCombination.Unreadable(initializer.Syntax.GetLocation())
+                )
                 : ResilienceFact.Nothing;
         foreach (var link in AsAdded(local.Root().Descendants()))
         {
@@ -56,7 +64,7 @@ internal static class PipelineReader
                 && SymbolEqualityComparer.Default.Equals(head.Local, local.Local)
             )
             {
-                sum = sum.And(Strategy(link, context, MaxHops, cancellationToken));
+                sum = sum.And(Strategy(link, context, walk, cancellationToken));
             }
         }
 
@@ -74,7 +82,12 @@ internal static class PipelineReader
         return head;
     }
 
-    private static ResilienceFact ReadBody(IOperation body, FactContext context, int hops, CancellationToken cancellationToken)
+    private static ResilienceFact ReadBody(
+        IOperation body,
+        FactContext context,
+        FlowWalk walk,
+        CancellationToken cancellationToken
+    )
     {
         var sum = ResilienceFact.Nothing;
         foreach (var invocation in AsAdded(body.InThisFunction()))
@@ -82,7 +95,7 @@ internal static class PipelineReader
             var takesBuilder = IsBuilder(invocation.Receiver()?.Type) || invocation.Arguments.Any(a => IsBuilder(a.Value.Type));
             if (takesBuilder)
             {
-                sum = sum.And(Strategy(invocation, context, hops, cancellationToken));
+                sum = sum.And(Strategy(invocation, context, walk, cancellationToken));
             }
         }
 
@@ -101,7 +114,7 @@ internal static class PipelineReader
     private static ResilienceFact Strategy(
         IInvocationOperation invocation,
         FactContext context,
-        int hops,
+        FlowWalk walk,
         CancellationToken cancellationToken
     )
     {
@@ -119,6 +132,7 @@ internal static class PipelineReader
             "AddPipeline" when invocation.Arguments.Argument("pipeline") is { } pipeline => PolicyReader.Read(
                 pipeline,
                 context,
+                walk,
                 cancellationToken
             ),
             _ => null,
@@ -129,9 +143,10 @@ internal static class PipelineReader
         }
 
         // A wrapper of this compilation is read; one of another assembly could do anything.
-        return hops > 0 && SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is { } body
-            ? ReadBody(body, context, hops - 1, cancellationToken)
-            : ResilienceCombination.Unreadable(here);
+        var unreadable = ResilienceCombination.Unreadable(here);
+        return SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is { } body
+            ? walk.Follow(() => ReadBody(body, context, walk, cancellationToken), unreadable)
+            : unreadable;
     }
 
     private static ResilienceFact Retry(IInvocationOperation invocation)

@@ -6,78 +6,67 @@ namespace SpofAnalyzers.Resilience;
 /// </summary>
 internal static class PolicyReader
 {
-    private const int MaxHops = 6;
-
     public static ResilienceFact Read(IOperation value, FactContext context, CancellationToken cancellationToken) =>
-        Read(value, context, MaxHops, cancellationToken).At(value.Syntax.GetLocation());
+        Read(value, context, new FlowWalk(), cancellationToken).At(value.Syntax.GetLocation());
 
     /// <summary>Reads what a delegate that returns policies (a selector) may return.</summary>
     public static ResilienceFact ReadReturned(IOperation function, FactContext context, CancellationToken cancellationToken) =>
-        ReadReturned(function, context, MaxHops, cancellationToken).At(function.Syntax.GetLocation());
+        ReadReturned(function, context, new FlowWalk(), cancellationToken).At(function.Syntax.GetLocation());
 
     private static ResilienceFact ReadReturned(
         IOperation function,
         FactContext context,
-        int hops,
+        FlowWalk walk,
         CancellationToken cancellationToken
     ) =>
         SourceBodies.BodiesInCompilation(context).OfDelegate(function, cancellationToken) is { } body
-            ? Any(SourceBodies.Returned(body), function, context, hops, cancellationToken)
-            : Read(function, context, hops, cancellationToken);
+            ? ReadOneOf(SourceBodies.Returned(body), function, context, walk, cancellationToken)
+            : Read(function, context, walk, cancellationToken);
 
-    private static ResilienceFact Read(IOperation value, FactContext context, int hops, CancellationToken cancellationToken)
-    {
-        var core = value.Core();
-        if (hops == 0)
-        {
-            return ResilienceCombination.Unreadable(core.Syntax.GetLocation());
-        }
+    /// <summary>Reads a policy as a step of a walk that has already started.</summary>
+    public static ResilienceFact Read(
+        IOperation value,
+        FactContext context,
+        FlowWalk walk,
+        CancellationToken cancellationToken
+    ) => ReadOneOf([value], value, context, walk, cancellationToken);
 
-        var sources = SourceBodies.BodiesInCompilation(context);
-        switch (core)
-        {
-            case IInvocationOperation invocation when invocation.TargetMethod.ContainingType.IsInNamespace("Polly"):
-                return Strategy(invocation, context, hops, cancellationToken);
-            case IInvocationOperation invocation
-                when sources.BodyOfMethod(invocation.TargetMethod, cancellationToken) is { } body:
-                return Any(SourceBodies.Returned(body), core, context, hops, cancellationToken);
-            case IConditionalOperation { WhenFalse: { } otherwise } conditional:
-                return Any([conditional.WhenTrue, otherwise], core, context, hops, cancellationToken);
-            case ISwitchExpressionOperation choice:
-                return Any(choice.Arms.Select(a => a.Value), core, context, hops, cancellationToken);
-            case ICoalesceOperation coalesce:
-                return Any([coalesce.Value, coalesce.WhenNull], core, context, hops, cancellationToken);
-            case IDelegateCreationOperation
-            or IAnonymousFunctionOperation when sources.OfDelegate(core, cancellationToken) is { } body:
-                return Any(SourceBodies.Returned(body), core, context, hops, cancellationToken);
-            case IPropertyReferenceOperation { Property: { Name: "Empty", ContainingType: var type } }
-                when type.IsInNamespace("Polly"):
-            case IFieldReferenceOperation { Field: { Name: "Empty", ContainingType: var owner } }
-                when owner.IsInNamespace("Polly"):
-                return ResilienceFact.Nothing;
-            case ILocalReferenceOperation local:
-                return Any(sources.Values(local.Local, cancellationToken), core, context, hops, cancellationToken);
-            case IFieldReferenceOperation field:
-                return Any(sources.Values(field.Field, cancellationToken), core, context, hops, cancellationToken);
-            case IPropertyReferenceOperation property:
-                return Any(sources.Values(property.Property, cancellationToken), core, context, hops, cancellationToken);
-            default:
-                return ResilienceCombination.Unreadable(core.Syntax.GetLocation());
-        }
-    }
-
-    private static ResilienceFact Any(
+    private static ResilienceFact ReadOneOf(
         IEnumerable<IOperation> values,
         IOperation use,
         FactContext context,
-        int hops,
+        FlowWalk walk,
         CancellationToken cancellationToken
-    ) => values.Select(v => Read(v, context, hops - 1, cancellationToken)).OneOf(use);
+    ) =>
+        ValueFlow
+            .SearchOrigins(values, IsPollyMember, context, cancellationToken)
+            .ReadOneOf(
+                origin =>
+                    origin switch
+                    {
+                        IInvocationOperation call when IsPollyMember(call) => Strategy(call, context, walk, cancellationToken),
+                        IMemberReferenceOperation { Member.Name: "Empty" } when IsPollyMember(origin) => ResilienceFact.Nothing,
+                        IDelegateCreationOperation or IAnonymousFunctionOperation => ReadReturned(
+                            origin,
+                            context,
+                            walk,
+                            cancellationToken
+                        ),
+                        _ => ResilienceCombination.Unreadable(origin.Syntax.GetLocation()),
+                    },
+                use,
+                walk
+            );
+
+    private static bool IsPollyMember(IOperation value) =>
+        (
+            (value as IInvocationOperation)?.TargetMethod ?? (value as IMemberReferenceOperation)?.Member
+        )?.ContainingType.IsInNamespace("Polly") == true;
 
     private static ResilienceFact Strategy(
         IInvocationOperation invocation,
         FactContext context,
-        int hops,
+        FlowWalk walk,
         CancellationToken cancellationToken
     )
     {
@@ -85,7 +74,7 @@ internal static class PolicyReader
         if (name == "Build")
         {
             return invocation.Receiver() is { } builder
-                ? PipelineReader.ReadBuilder(builder, context, cancellationToken)
+                ? PipelineReader.ReadBuilder(builder, context, walk, cancellationToken)
                 : ResilienceCombination.Unreadable(invocation.Syntax.GetLocation());
         }
 
@@ -96,7 +85,7 @@ internal static class PolicyReader
 
         if (Starts(name, "Wrap"))
         {
-            return Wrapped(invocation, context, hops, cancellationToken);
+            return Wrapped(invocation, context, walk, cancellationToken);
         }
 
         if (name.IndexOf("RetryForever", StringComparison.Ordinal) >= 0)
@@ -133,7 +122,7 @@ internal static class PolicyReader
 
         // AsAsyncPolicy, WithPolicyKey and the like hand on what they are called on.
         return invocation.Receiver() is { } receiver && name is "AsAsyncPolicy" or "AsPolicy" or "WithPolicyKey"
-            ? Read(receiver, context, hops - 1, cancellationToken)
+            ? Read(receiver, context, walk, cancellationToken)
             : ResilienceCombination.Unreadable(invocation.Syntax.GetLocation());
     }
 
@@ -157,18 +146,18 @@ internal static class PolicyReader
     private static ResilienceFact Wrapped(
         IInvocationOperation invocation,
         FactContext context,
-        int hops,
+        FlowWalk walk,
         CancellationToken cancellationToken
     )
     {
-        var sum = invocation.Instance is { } outer ? Read(outer, context, hops - 1, cancellationToken) : ResilienceFact.Nothing;
+        var sum = invocation.Instance is { } outer ? Read(outer, context, walk, cancellationToken) : ResilienceFact.Nothing;
         foreach (var argument in invocation.Arguments)
         {
             IEnumerable<IOperation> parts = argument.Value.Core()
                 is IArrayCreationOperation { Initializer.ElementValues: var elements }
                 ? elements.AsEnumerable()
                 : new[] { argument.Value };
-            sum = parts.Aggregate(sum, (known, part) => known.And(Read(part, context, hops - 1, cancellationToken)));
+            sum = parts.Aggregate(sum, (known, part) => known.And(Read(part, context, walk, cancellationToken)));
         }
 
         return sum;

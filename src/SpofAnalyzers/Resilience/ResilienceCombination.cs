@@ -97,6 +97,19 @@ internal static class ResilienceCombination
         return sum ?? Unreadable(use.Syntax.GetLocation());
     }
 
+    /// <summary>Reads each origin of a value and returns one of them. The result is unreadable if the search is cut short.</summary>
+    public static ResilienceFact ReadOneOf(
+        this FlowSearch<IOperation> origins,
+        Func<IOperation, ResilienceFact> read,
+        IOperation use,
+        FlowWalk walk
+    )
+    {
+        var unreadable = Unreadable(use.Syntax.GetLocation());
+        var fact = walk.Follow(() => origins.GetEnds().Select(read).OneOf(use), unreadable);
+        return origins.IsCutShort ? fact.Or(unreadable) : fact;
+    }
+
     public static ResilienceFact At(this ResilienceFact fact, Location location) =>
         fact.IsPresentOrUnknown ? fact with { Locations = [location] } : fact;
 

@@ -202,7 +202,7 @@ internal static class ResilienceDefaults
         var sum = ResilienceFact.Nothing;
         foreach (var member in BuilderChain.Members(parameter, body, context, cancellationToken))
         {
-            var effect = ChainResilience.Read(member.Call, member.IsReadable, context, cancellationToken);
+            var effect = ChainResilience.Read(member, context, cancellationToken);
             HandlerStep.Take(member, effect, handlers, context);
             sum =
                 effect.RemovesAll ? ResilienceFact.Nothing

@@ -81,7 +81,11 @@ internal sealed class DomainContent(FactContext context)
     private readonly ConcurrentDictionary<IAssemblySymbol, bool> _ownAssemblies = new(SymbolEqualityComparer.Default);
 
     /// <summary>The first domain type inside the element type, or null.</summary>
-    public INamedTypeSymbol? Find(ITypeSymbol type) => Find(type, depth: 0);
+    public INamedTypeSymbol? Find(ITypeSymbol type) =>
+        new FlowSearch<ITypeSymbol>([Unwrap(type)], t => GetElementTypes(t).Select(Unwrap))
+            .GetNodes()
+            .OfType<INamedTypeSymbol>()
+            .FirstOrDefault(t => !t.IsTupleType && IsOwn(t) && IsData(t));
 
     /// <summary>True for types that carry no data of their own: delegates, reflection, locks, clients, streams and the like.</summary>
     public static bool IsPlumbing(ITypeSymbol type) =>
@@ -157,57 +161,22 @@ internal sealed class DomainContent(FactContext context)
         return false;
     }
 
-    private INamedTypeSymbol? Find(ITypeSymbol type, int depth)
-    {
-        type = Unwrap(type);
-        if (depth > 4)
+    private IEnumerable<ITypeSymbol> GetElementTypes(ITypeSymbol type) =>
+        type switch
         {
-            return null;
-        }
+            IArrayTypeSymbol array => [array.ElementType],
+            INamedTypeSymbol { IsTupleType: true, TupleElements: var elements } => AllPlain(elements.Select(e => e.Type))
+                ? elements.Select(e => e.Type)
+                : [],
+            INamedTypeSymbol named when !IsOwn(named) && IsContainer(named) => named.TypeArguments,
+            _ => [],
+        };
 
-        if (type is IArrayTypeSymbol array)
-        {
-            return Find(array.ElementType, depth + 1);
-        }
-
-        if (type is not INamedTypeSymbol named)
-        {
-            return null;
-        }
-
-        if (named.IsTupleType)
-        {
-            return AllPlain(named.TupleElements.Select(e => e.Type))
-                ? FirstOf(named.TupleElements.Select(e => e.Type), depth)
-                : null;
-        }
-
-        if (IsOwn(named))
-        {
-            return IsData(named) ? named : null;
-        }
-
-        return
-            StateContainer.ContainerOfType(named) is not null
-            || IsCollectionInterface(named)
-            || IsImmutableCollection(named)
-            || named.Name is "KeyValuePair" or "LinkedListNode"
-            ? FirstOf(named.TypeArguments, depth)
-            : null;
-    }
-
-    private INamedTypeSymbol? FirstOf(IEnumerable<ITypeSymbol> types, int depth)
-    {
-        foreach (var type in types)
-        {
-            if (Find(type, depth + 1) is { } found)
-            {
-                return found;
-            }
-        }
-
-        return null;
-    }
+    private static bool IsContainer(INamedTypeSymbol type) =>
+        StateContainer.ContainerOfType(type) is not null
+        || IsCollectionInterface(type)
+        || IsImmutableCollection(type)
+        || type.Name is "KeyValuePair" or "LinkedListNode";
 
     /// <summary>A tuple with a lock, a timer or a delegate in it is a handle as a class would be.</summary>
     private static bool AllPlain(IEnumerable<ITypeSymbol> types) => types.All(t => !IsPlumbing(t));

@@ -193,7 +193,7 @@ internal static class StateUses
                 {
                     Key = key,
                     Values = [assignment.Value],
-                    IsReadModifyWrite = Reads(assignment.Value, member.Symbol, flow, depth: 0),
+                    IsReadModifyWrite = Reads(assignment.Value, member.Symbol, flow),
                 };
                 yield break;
 
@@ -220,18 +220,10 @@ internal static class StateUses
     }
 
     /// <summary>True when the member, or a local that was fetched from it, takes part in the value.</summary>
-    private static bool Reads(IOperation value, ISymbol member, BodyFlow flow, int depth) =>
-        value
-            .DescendantsAndSelf()
-            .Any(o =>
-                o switch
-                {
-                    IMemberReferenceOperation reference => Refers(reference, member),
-                    ILocalReferenceOperation local => depth < 3
-                        && flow.Sources(local.Local).Any(s => s != value && Reads(s, member, flow, depth + 1)),
-                    _ => false,
-                }
-            );
+    private static bool Reads(IOperation value, ISymbol member, BodyFlow flow) =>
+        new FlowSearch<IOperation>([value], part =>
+            part is ILocalReferenceOperation local ? flow.Sources(local.Local) : part.ChildOperations
+        ).Any(part => part is IMemberReferenceOperation reference && Refers(reference, member)) == true;
 
     /// <summary>Changes of an item that was fetched from the container, directly or through a local.</summary>
     private static IEnumerable<StateUse> OfFetched(IOperation fetch, IOperation? key, CodeBody body, BodyFlow flow)

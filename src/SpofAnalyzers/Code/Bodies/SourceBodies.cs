@@ -122,12 +122,6 @@ internal sealed class SourceBodies
         }
     }
 
-    /// <summary>Values that a local, field or property may have: the one it is declared with, else what its own type assigns.</summary>
-    public IEnumerable<IOperation> Values(ISymbol symbol, CancellationToken cancellationToken) =>
-        Initializer(symbol, cancellationToken) is { } initializer ? [initializer]
-        : symbol is ILocalSymbol ? []
-        : Assignments(symbol, cancellationToken);
-
     /// <summary>The method or local function that holds the operation; null inside a lambda, whose caller is not known.</summary>
     public IMethodSymbol? EnclosingMethod(IOperation operation, CancellationToken cancellationToken)
     {

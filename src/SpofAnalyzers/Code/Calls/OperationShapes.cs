@@ -112,6 +112,18 @@ internal static class OperationShapes
     public static ISymbol? EnclosingSymbol(this IOperation operation) =>
         operation.SemanticModel?.GetEnclosingSymbol(operation.Syntax.SpanStart);
 
+    /// <summary>Returns the method, local function, field or property that contains the operation. Lambdas are skipped.</summary>
+    public static ISymbol? GetEnclosingMember(this IOperation operation)
+    {
+        var symbol = operation.EnclosingSymbol();
+        while (symbol is IMethodSymbol { MethodKind: MethodKind.AnonymousFunction })
+        {
+            symbol = symbol.ContainingSymbol;
+        }
+
+        return symbol;
+    }
+
     /// <summary>The name of the called method, or the whole creation: short enough to underline, and inside the call for a fix to find.</summary>
     public static Location NameLocation(this IOperation operation) =>
         operation.Syntax switch

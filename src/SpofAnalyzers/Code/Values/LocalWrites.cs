@@ -7,7 +7,9 @@ internal sealed class LocalWrites
 {
     private static readonly ConditionalWeakTable<IOperation, LocalWrites> Cache = new();
 
-    private readonly Dictionary<ILocalSymbol, List<IOperation?>> _writes = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ILocalSymbol, List<(IOperation Source, bool IsValue)>> _writes = new(
+        SymbolEqualityComparer.Default
+    );
 
     private LocalWrites(IOperation root)
     {
@@ -18,41 +20,42 @@ internal sealed class LocalWrites
                 case IVariableDeclaratorOperation declarator:
                     if (declarator.GetVariableInitializer() is { } initializer)
                     {
-                        AddWrite(declarator.Symbol, initializer.Value);
+                        _writes.GetOrNew(declarator.Symbol).Add((initializer.Value, true));
                     }
 
                     break;
                 case ISimpleAssignmentOperation { Target: ILocalReferenceOperation target } assignment:
-                    AddWrite(target.Local, assignment.Value);
+                    _writes.GetOrNew(target.Local).Add((assignment.Value, true));
                     break;
                 case IDeclarationExpressionOperation { Expression: ILocalReferenceOperation declared }:
-                    AddWrite(declared.Local, null);
+                    _writes.GetOrNew(declared.Local).Add((operation, false));
                     break;
                 case IDeclarationPatternOperation { DeclaredSymbol: ILocalSymbol pattern }:
-                    AddWrite(pattern, null);
+                    _writes.GetOrNew(pattern).Add((operation, false));
                     break;
                 case ICompoundAssignmentOperation { Target: ILocalReferenceOperation target }:
-                    AddWrite(target.Local, null);
+                    _writes.GetOrNew(target.Local).Add((operation, false));
                     break;
                 case ICoalesceAssignmentOperation { Target: ILocalReferenceOperation target }:
-                    AddWrite(target.Local, null);
+                    _writes.GetOrNew(target.Local).Add((operation, false));
                     break;
                 case IArgumentOperation { Parameter.RefKind: RefKind.Out or RefKind.Ref, Value: ILocalReferenceOperation passed }:
-                    AddWrite(passed.Local, null);
+                    _writes.GetOrNew(passed.Local).Add((operation, false));
                     break;
             }
         }
     }
 
     /// <summary>The only value that the local ever gets, or null when it gets none, several, or one that is not visible.</summary>
-    public static IOperation? Single(ILocalReferenceOperation reference)
-    {
-        var writes = Cache.GetValue(reference.Root(), r => new LocalWrites(r));
-        return writes._writes.TryGetValue(reference.Local, out var values) && values.Count == 1 ? values[0] : null;
-    }
+    public static IOperation? Single(ILocalReferenceOperation reference) =>
+        GetWrites(reference) is [(var value, true)] ? value : null;
 
-    private void AddWrite(ILocalSymbol local, IOperation? value)
-    {
-        _writes.GetOrNew(local).Add(value);
-    }
+    /// <summary>Returns all values of the local. A write without a visible value, such as an out argument, is returned itself.</summary>
+    public static IEnumerable<IOperation> GetAll(ILocalReferenceOperation reference) =>
+        GetWrites(reference).Select(w => w.Source);
+
+    private static List<(IOperation Source, bool IsValue)> GetWrites(ILocalReferenceOperation reference) =>
+        Cache.GetValue(reference.Root(), r => new LocalWrites(r))._writes.TryGetValue(reference.Local, out var writes)
+            ? writes
+            : [];
 }

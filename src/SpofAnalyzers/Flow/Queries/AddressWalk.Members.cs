@@ -4,17 +4,7 @@ namespace SpofAnalyzers.Flow;
 internal sealed partial class AddressWalk
 {
     /// <summary>The section that an operation stands for: "" for the root of the configuration, null when it is not known.</summary>
-    public string? Section(IOperation operation)
-    {
-        if (!Enter())
-        {
-            return null;
-        }
-
-        var section = SectionOf(operation.Unwrapped());
-        _depth--;
-        return section;
-    }
+    public string? Section(IOperation operation) => _walk.Follow(() => SectionOf(operation.Unwrapped()), null);
 
     private string? SectionOf(IOperation operation)
     {

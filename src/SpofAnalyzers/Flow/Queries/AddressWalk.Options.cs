@@ -12,7 +12,7 @@ internal sealed partial class AddressWalk
         var path = KeyName(property.Property);
         var instance = property.Instance?.Unwrapped();
         (string Section, Location Location, string Path)? byType = null;
-        for (var hops = 0; instance is not null && hops < 6; hops++)
+        while (instance is not null)
         {
             if (OptionsRoot(instance) is var (section, location))
             {
@@ -21,7 +21,7 @@ internal sealed partial class AddressWalk
 
             if (OptionsClass(instance) is { } type)
             {
-                return (hops == 0 ? SetByCallback(property) : null)
+                return (instance == property.Instance?.Unwrapped() ? SetByCallback(property) : null)
                     ?? Unknown(
                         "the options class '" + type.Name + "' is not bound to a single configuration section in this project",
                         property

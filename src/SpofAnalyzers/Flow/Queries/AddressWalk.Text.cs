@@ -27,19 +27,17 @@ internal sealed partial class AddressWalk
                         ("https", "http")
                         or
                         ("http", "https") => "http",
-            ILocalReferenceOperation local when LocalWrites.Single(local) is { } written && Enter() => Leave(FullText(written)),
-            IFieldReferenceOperation field when Written(field.Field) is { } written && Enter() => Leave(FullText(written)),
+            ILocalReferenceOperation local when LocalWrites.Single(local) is { } written => FollowText(written),
+            IFieldReferenceOperation field when Written(field.Field) is { } written => FollowText(written),
             IPropertyReferenceOperation { Arguments.IsEmpty: true } property
-                when (Returned(property.Property) ?? Written(property.Property)) is { } value && Enter() => Leave(
-                FullText(value)
-            ),
-            IInvocationOperation call when ReturnedBy(call) is { } body && Enter() => Leave(FullText(body)),
-            IParameterReferenceOperation parameter when Argument(parameter.Parameter) is { } passed && Enter() => Leave(
-                FullText(passed)
-            ),
+                when (Returned(property.Property) ?? Written(property.Property)) is { } value => FollowText(value),
+            IInvocationOperation call when ReturnedBy(call) is { } body => FollowText(body),
+            IParameterReferenceOperation parameter when Argument(parameter.Parameter) is { } passed => FollowText(passed),
             _ => null,
         };
     }
+
+    private string? FollowText(IOperation source) => _walk.Follow(() => FullText(source), null);
 
     private AddressFact Interpolation(IInterpolatedStringOperation interpolation)
     {

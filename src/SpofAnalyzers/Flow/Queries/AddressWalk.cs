@@ -1,16 +1,14 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>One walk from a value back to its text or key. Bounded in depth, so that code that refers to itself ends it.</summary>
+/// <summary>One walk from a value back to its text or key. Use it through <see cref="ValueFlow"/>.</summary>
 internal sealed partial class AddressWalk
 {
-    private const int MaxDepth = 16;
-
     private readonly FactContext _context;
     private readonly CancellationToken _cancellationToken;
     private readonly List<Location> _path = [];
     private readonly Dictionary<IParameterSymbol, IOperation> _arguments = new(SymbolsAcross.Comparer!);
+    private readonly FlowWalk _walk = new();
     private IParameterSymbol? _givenBySeveral;
-    private int _depth;
 
     public AddressWalk(FactContext context, CancellationToken cancellationToken)
     {
@@ -32,14 +30,8 @@ internal sealed partial class AddressWalk
             return Declared(constant, operation);
         }
 
-        if (!Enter())
-        {
-            return Unknown("the value passes through too many assignments to trace", operation);
-        }
-
-        var fact = Kind(operation.Unwrapped());
-        _depth--;
-        return fact;
+        return _walk.Follow(() => Kind(operation.Unwrapped()), null)
+            ?? Unknown("the value passes through too many assignments to trace", operation);
     }
 
     /// <summary>A constant stands where it is declared; one of another project stands where it is used, and leads there.</summary>
@@ -312,23 +304,6 @@ internal sealed partial class AddressWalk
         {
             _path.Add(location);
         }
-    }
-
-    private bool Enter()
-    {
-        if (_depth >= MaxDepth)
-        {
-            return false;
-        }
-
-        _depth++;
-        return true;
-    }
-
-    private T Leave<T>(T value)
-    {
-        _depth--;
-        return value;
     }
 
     private static AddressFact Literal(string text, IOperation at) =>

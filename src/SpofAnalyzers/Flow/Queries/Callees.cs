@@ -35,6 +35,15 @@ internal sealed class Callees
         var target = method;
         if (method.ContainingType is { TypeKind: TypeKind.Interface } contract)
         {
+            // The framework has its own implementations of its interfaces.
+            if (
+                contract.IsInNamespace("System")
+                || (contract.IsInNamespace("Microsoft") && contract.DeclaringSyntaxReferences.IsEmpty)
+            )
+            {
+                return null;
+            }
+
             var type = _implementations.GetOrAdd(contract.OriginalDefinition, _ =>
                 FindOnlyImplementation(contract, cancellationToken)
             );
@@ -43,6 +52,44 @@ internal sealed class Callees
 
         return target is null ? null : SourceBodies.BodiesInCompilation(_context).BodyOfMethod(target, cancellationToken);
     }
+
+    /// <summary>Searches the given code and the bodies that it calls, directly or indirectly.</summary>
+    /// <param name="code">The operations where the search starts.</param>
+    /// <param name="selectCalls">Returns the calls of a body whose bodies are searched.</param>
+    /// <param name="cancellationToken">Stops the search.</param>
+    public FlowSearch<IOperation> Search(
+        IEnumerable<IOperation> code,
+        Func<IOperation, IEnumerable<IInvocationOperation>> selectCalls,
+        CancellationToken cancellationToken
+    ) =>
+        new(
+            code,
+            body => selectCalls(body).Select(call => FindBody(call.TargetMethod, cancellationToken)).OfType<IOperation>(),
+            FlowLimits.MaxBodies
+        );
+
+    /// <summary>
+    /// Searches the names of the methods that methods with the given names call in this compilation. Nothing is bound, so the result
+    /// covers every override and implementation, and also unrelated methods of the same name.
+    /// </summary>
+    public FlowSearch<string> SearchNames(IEnumerable<string> names, CancellationToken cancellationToken)
+    {
+        var methods = _context
+            .Compilation.SyntaxTrees.SelectMany(t => TreeNames.NamesInFile(t, cancellationToken).Nodes)
+            .OfType<MethodDeclarationSyntax>()
+            .ToLookup(m => m.Identifier.ValueText);
+        return new(names, name =>
+            methods[name]
+                .SelectMany(m => m.DescendantNodes())
+                .OfType<InvocationExpressionSyntax>()
+                .Select(TreeNames.NameOf)
+                .OfType<string>()
+        );
+    }
+
+    /// <summary>Returns the invocations in the code, including those in its lambdas and local functions.</summary>
+    public static IEnumerable<IInvocationOperation> GetCalls(IOperation code) =>
+        code.DescendantsAndSelf().OfType<IInvocationOperation>();
 
     private INamedTypeSymbol? FindOnlyImplementation(INamedTypeSymbol contract, CancellationToken cancellationToken)
     {

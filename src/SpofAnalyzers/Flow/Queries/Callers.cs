@@ -39,13 +39,19 @@ internal sealed class Callers
     public IReadOnlyList<IOperation>? FindAll(IMethodSymbol method, CancellationToken cancellationToken) =>
         _allCalls.GetOrAdd(method.GetDefinition(), _ => FindAllCalls(method.GetDefinition(), cancellationToken));
 
-    /// <summary>Returns the only call of the method, or null if it has several callers or may have unknown ones.</summary>
-    public IOperation? FindOnly(IMethodSymbol? method, CancellationToken cancellationToken) =>
-        method is not null && FindAll(method, cancellationToken) is [var only] ? only : null;
-
     /// <summary>Returns the only call of the method that contains the operation. Returns null inside a lambda.</summary>
     public IOperation? FindOnlyCaller(IOperation operation, CancellationToken cancellationToken) =>
-        FindOnly(SourceBodies.BodiesInCompilation(_context).EnclosingMethod(operation, cancellationToken), cancellationToken);
+        FindAllCallers(operation, cancellationToken) is [var only] ? only : null;
+
+    /// <summary>Searches from the operation outward, for as long as each method has exactly one caller.</summary>
+    public FlowSearch<IOperation> SearchOnlyCallers(IOperation operation, CancellationToken cancellationToken) =>
+        new([operation], site => FindOnlyCaller(site, cancellationToken) is { } caller ? [caller] : []);
+
+    /// <summary>Returns every call of the method that contains the operation, as <see cref="FindAll"/> does. Returns null inside a lambda.</summary>
+    public IReadOnlyList<IOperation>? FindAllCallers(IOperation operation, CancellationToken cancellationToken) =>
+        SourceBodies.BodiesInCompilation(_context).EnclosingMethod(operation, cancellationToken) is { } method
+            ? FindAll(method, cancellationToken)
+            : null;
 
     /// <summary>
     /// Returns the references to a member in this compilation, including references to the members that it overrides or implements.

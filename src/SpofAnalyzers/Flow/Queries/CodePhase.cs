@@ -114,7 +114,7 @@ internal static class CodePhase
             return UsePhase.Request;
         }
 
-        return Callers.Get(context).FindOnly(method, cancellationToken) is { } call
+        return Callers.Get(context).FindAll(method, cancellationToken) is [var call]
             ? PhaseOfOperation(call, context, cancellationToken, callers - 1)
             : UsePhase.Request;
     }

@@ -7,6 +7,7 @@ internal sealed class MemberWrites
 {
     private readonly SourceBodies _sources;
     private readonly ConcurrentDictionary<ISymbol, IOperation?> _found = new(SymbolsAcross.Comparer!);
+    private readonly ConcurrentDictionary<ISymbol, IReadOnlyList<IOperation>> _values = new(SymbolsAcross.Comparer!);
 
     private MemberWrites(FactContext context) => _sources = SourceBodies.BodiesInCompilation(context);
 
@@ -17,6 +18,20 @@ internal sealed class MemberWrites
     /// </summary>
     public IOperation? SingleValue(ISymbol member, CancellationToken cancellationToken) =>
         _found.GetOrAdd(member, _ => Find(member, cancellationToken));
+
+    /// <summary>Returns the values of a field or property: its initializer, the results of its getter, and what its own type assigns.</summary>
+    public IReadOnlyList<IOperation> GetValues(ISymbol member, CancellationToken cancellationToken) =>
+        _values.GetOrAdd(member, _ =>
+        {
+            var getter = (member as IPropertySymbol)?.GetMethod is { } method
+                ? _sources.BodyOfMethod(method, cancellationToken)
+                : null;
+            var declared = _sources.Initializer(member, cancellationToken) is { } initializer
+                ? [initializer]
+                : Enumerable.Empty<IOperation>();
+            var returned = getter is null ? [] : SourceBodies.Returned(getter);
+            return [.. declared.Union(returned).Concat(_sources.Assignments(member, cancellationToken))];
+        });
 
     /// <summary>The body of an expression-bodied property or method, or the value of its only return.</summary>
     public IOperation? Returned(ISymbol member, CancellationToken cancellationToken)

@@ -3,14 +3,16 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Proves that code of the start always runs, so that no flag, provider switch or environment chooses something else.</summary>
 internal static class UnconditionalCode
 {
-    private const int MaxCallers = 5;
-
     /// <summary>
     /// True when neither the code around the operation nor that of its only caller, up to the start of the program, leads past it. A lambda
     /// counts as run by what it is given to.
     /// </summary>
     public static bool Contains(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        Contains(operation, context, cancellationToken, MaxCallers);
+        new FlowSearch<IOperation>([operation], site =>
+            GetUnconditionalMethod(site) is { } method && Callers.Get(context).FindAll(method, cancellationToken) is [var only]
+                ? [only]
+                : []
+        ).Any(site => GetUnconditionalMethod(site) is { } method && IsCalledByHost(method)) == true;
 
     /// <summary>True when a condition inside the member that holds the operation leads to it or past it.</summary>
     public static bool IsChosen(IOperation operation)
@@ -26,33 +28,11 @@ internal static class UnconditionalCode
         return false;
     }
 
-    private static bool Contains(IOperation operation, FactContext context, CancellationToken cancellationToken, int callers)
-    {
-        if (IsChosen(operation) || operation.Ancestors().Any(a => a is ILocalFunctionOperation))
-        {
-            return false;
-        }
-
-        if (operation.EnclosingSymbol() is not { } symbol)
-        {
-            return false;
-        }
-
-        while (symbol is IMethodSymbol { MethodKind: MethodKind.AnonymousFunction } && symbol.ContainingSymbol is { } outer)
-        {
-            symbol = outer;
-        }
-
-        return symbol is IMethodSymbol method
-            && (
-                IsCalledByHost(method)
-                || (
-                    callers > 0
-                    && Callers.Get(context).FindOnly(method, cancellationToken) is { } call
-                    && Contains(call, context, cancellationToken, callers - 1)
-                )
-            );
-    }
+    /// <summary>Returns the method that always runs the operation when it is called, or null.</summary>
+    private static IMethodSymbol? GetUnconditionalMethod(IOperation operation) =>
+        IsChosen(operation) || operation.Ancestors().Any(a => a is ILocalFunctionOperation)
+            ? null
+            : operation.GetEnclosingMember() as IMethodSymbol;
 
     private static bool IsChoice(IOperation at, IOperation below) =>
         at switch

@@ -31,6 +31,138 @@ internal static class ValueFlow
     public static string? GetSection(IOperation value, FactContext context, CancellationToken cancellationToken) =>
         new AddressWalk(context, cancellationToken).Section(value);
 
+    /// <summary>
+    /// Returns the expressions that a value may directly come from: the arms of a choice, the values of a variable, or the results of a
+    /// called method. Null literals and throw expressions are left out. The result is empty if the value cannot be followed further.
+    /// </summary>
+    public static IEnumerable<IOperation> GetSources(IOperation value, FactContext context, CancellationToken cancellationToken)
+    {
+        IEnumerable<IOperation> sources = value.Core() switch
+        {
+            IConditionalOperation { Type: not null, WhenFalse: { } whenFalse } choice => [choice.WhenTrue, whenFalse],
+            ISwitchExpressionOperation choice => choice.Arms.Select(a => a.Value),
+            ICoalesceOperation coalesce => [coalesce.Value, coalesce.WhenNull],
+            ICoalesceAssignmentOperation coalesce => [coalesce.Target, coalesce.Value],
+            ISimpleAssignmentOperation assignment => [assignment.Value],
+            IConditionalAccessInstanceOperation instance when instance.Accessed() is { } accessed => [accessed],
+            IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ImplicitReceiver } receiver => receiver
+                .Ancestors()
+                .OfType<IObjectCreationOperation>()
+                .Take(1),
+            ILocalReferenceOperation local => LocalWrites.GetAll(local),
+            IMemberReferenceOperation { Member: IFieldSymbol or IPropertySymbol } reference => MemberWrites
+                .WritesInCompilation(context)
+                .GetValues(reference.Member.OriginalDefinition, cancellationToken),
+            IInvocationOperation call when Callees.Get(context).FindBody(call.TargetMethod, cancellationToken) is { } body =>
+                SourceBodies.Returned(body),
+            _ => [],
+        };
+        return sources
+            .Select(s => s.Core())
+            .Where(s => s is not (IThrowOperation or { ConstantValue: { HasValue: true, Value: null } }));
+    }
+
+    /// <summary>Returns the only source of a value, or null if it has none or several. A member that can be overridden has none.</summary>
+    public static IOperation? GetOnlySource(IOperation value, FactContext context, CancellationToken cancellationToken)
+    {
+        var member = (value.Core() as IInvocationOperation)?.TargetMethod ?? (value.Core() as IMemberReferenceOperation)?.Member;
+        if (
+            member
+            is { IsVirtual: true }
+                or { IsOverride: true }
+                or IPropertySymbol { SetMethod.DeclaredAccessibility: not Accessibility.Private }
+        )
+        {
+            return null;
+        }
+
+        return GetSources(value, context, cancellationToken).Take(2).ToList() is [var only] ? only : null;
+    }
+
+    /// <summary>Searches backward from the values through their sources. The ends of the search are the origins of the values.</summary>
+    /// <param name="values">The values to follow.</param>
+    /// <param name="isOrigin">Selects the expressions that the caller interprets itself. They are not followed.</param>
+    /// <param name="context">The compilation.</param>
+    /// <param name="cancellationToken">Stops the search.</param>
+    public static FlowSearch<IOperation> SearchOrigins(
+        IEnumerable<IOperation> values,
+        Func<IOperation, bool> isOrigin,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => new(values.Select(v => v.Core()), value => isOrigin(value) ? [] : GetSources(value, context, cancellationToken));
+
+    /// <summary>Searches all operations that a value is built from: its operands, their sources, and the results of delegates.</summary>
+    public static FlowSearch<IOperation> SearchParts(
+        IOperation value,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        new([value], part =>
+            part is IMethodReferenceOperation
+            && SourceBodies.BodiesInCompilation(context).OfDelegate(part, cancellationToken) is { } body
+                ? SourceBodies.Returned(body)
+                : part.ChildOperations.Concat(GetSources(part, context, cancellationToken))
+        );
+
+    /// <summary>
+    /// Returns the expressions that have the value next: the reads of the local that stores it, or the calls of the method that returns
+    /// it. Returns null if the value is used in another way or may reach unknown callers.
+    /// </summary>
+    public static IReadOnlyList<IOperation>? GetDestinations(
+        IOperation value,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        value.User() switch
+        {
+            IVariableInitializerOperation { Parent: IVariableDeclaratorOperation variable } => FindReads(variable.Symbol, value),
+            ISimpleAssignmentOperation { Target: ILocalReferenceOperation target } when target != value => FindReads(
+                target.Local,
+                value
+            ),
+            IReturnOperation => Callers.Get(context).FindAllCallers(value, cancellationToken),
+            _ => null,
+        };
+
+    /// <summary>Returns the references to a local that do not assign it, in the member that contains <paramref name="place"/>.</summary>
+    public static IReadOnlyList<IOperation> FindReads(ILocalSymbol local, IOperation place) =>
+        [
+            .. place
+                .Root()
+                .Descendants()
+                .OfType<ILocalReferenceOperation>()
+                .Where(r =>
+                    SymbolEqualityComparer.Default.Equals(r.Local, local) && (r.Parent as ISimpleAssignmentOperation)?.Target != r
+                ),
+        ];
+
+    /// <summary>Returns the values that a file path is joined from, in order, or null if there are too many to follow.</summary>
+    public static IReadOnlyList<IOperation>? SplitPath(IOperation path, FactContext context, CancellationToken cancellationToken)
+    {
+        var search = new FlowSearch<IOperation>([path.Core()], part =>
+            GetPathOperands(part, context, cancellationToken).Select(o => o.Core())
+        );
+        var parts = search.GetEnds().ToList();
+        return search.IsCutShort ? null : parts;
+    }
+
+    private static IEnumerable<IOperation> GetPathOperands(
+        IOperation path,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        path switch
+        {
+            { ConstantValue.HasValue: true } => [],
+            IInvocationOperation
+            {
+                TargetMethod: { Name: "Combine" or "Join" or "GetFullPath", ContainingType.Name: "Path" }
+            } join => join.Arguments.SelectMany(a => WrittenLists.Elements(a.Value) ?? [a.Value]),
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } sum => [sum.LeftOperand, sum.RightOperand],
+            IInterpolatedStringOperation text => text.Parts.Select(p => p.ChildOperations.First()),
+            _ => GetOnlySource(path, context, cancellationToken) is { } source ? [source] : [],
+        };
+
     /// <summary>A URI whose scheme lists alternatives or whose host is one label is a name that discovery or the platform resolves.</summary>
     private static bool IsLogicalName(string? text)
     {

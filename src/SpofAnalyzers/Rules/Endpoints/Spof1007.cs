@@ -103,7 +103,8 @@ internal sealed class Spof1007() : OperationRule(Rule)
         {
             var name = member.Call.TargetMethod.Name;
             if (
-                name.IndexOf("Discovery", StringComparison.Ordinal) >= 0
+                member.IsCutShort
+                || name.IndexOf("Discovery", StringComparison.Ordinal) >= 0
                 || name.IndexOf("Balanc", StringComparison.Ordinal) >= 0
                 || (name is "ConfigureChannel" && Sets(member.Call, context, cancellationToken))
                 || (

@@ -5,10 +5,6 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Finds a call that leaves the process and whose failure leaves some code, also through the methods of ours that this calls.</summary>
 internal sealed class RemoteWork(FactContext context, CancellationToken cancellationToken)
 {
-    private const int MaxHops = 3;
-
-    private readonly HashSet<ISymbol> _seen = new(SymbolEqualityComparer.Default);
-
     /// <summary>What a call connects or sends to, as a person would say it; null for all others.</summary>
     public static string? Needed(IInvocationOperation call, FactContext context) =>
         HttpMethods.IsCall(call, context) ? "the remote service" : Needed(call.TargetMethod, context);
@@ -26,34 +22,27 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
             : null;
 
     /// <summary>The first such call in the code; null where none is seen.</summary>
-    public IInvocationOperation? FailingIn(IOperation code) => FailingIn(code, MaxHops);
+    public IInvocationOperation? FailingIn(IOperation code) =>
+        Callees
+            .Get(context)
+            .Search(
+                [code],
+                body => GetCalls(body).Where(call => !call.TargetMethod.DeclaringSyntaxReferences.IsEmpty && Fails(call)),
+                cancellationToken
+            )
+            .GetNodes()
+            .SelectMany(GetCalls)
+            .FirstOrDefault(call => (Needed(call, context) is not null || AsksServer(call)) && Fails(call));
 
-    private IInvocationOperation? FailingIn(IOperation code, int hops) =>
-        code.InThisFunction()
-            .OfType<IInvocationOperation>()
-            .Select(call => FailingAt(call, hops))
-            .FirstOrDefault(found => found is not null);
+    private static IEnumerable<IInvocationOperation> GetCalls(IOperation body) =>
+        body.InThisFunction().OfType<IInvocationOperation>();
 
-    private IInvocationOperation? FailingAt(IInvocationOperation call, int hops)
-    {
-        var isRemote = Needed(call, context) is not null || AsksServer(call);
-        var isOurs = hops > 0 && !call.TargetMethod.DeclaringSyntaxReferences.IsEmpty;
-        if (
-            !(isRemote || isOurs)
-            || DevelopmentOnly.Covers(call)
-            || Substitutes.Cover(call, context, cancellationToken)
-            || CallProtection.ProtectionOfCall(call, context, cancellationToken)
-                is not { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false }
-        )
-        {
-            return null;
-        }
-
-        return isRemote ? call
-            : _seen.Add(call.TargetMethod) && Callees.Get(context).FindBody(call.TargetMethod, cancellationToken) is { } body
-                ? FailingIn(body, hops - 1)
-            : null;
-    }
+    /// <summary>Returns true if an exception of the call leaves its function, outside of development.</summary>
+    private bool Fails(IInvocationOperation call) =>
+        !DevelopmentOnly.Covers(call)
+        && !Substitutes.Cover(call, context, cancellationToken)
+        && CallProtection.ProtectionOfCall(call, context, cancellationToken)
+            is { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false };
 
     /// <summary>True for what the table of libraries knows to need its server. Clients that fetch work wait for theirs.</summary>
     private bool AsksServer(IInvocationOperation call) =>

@@ -5,8 +5,6 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Tells handlers that send again what failed in the usual ways from those that react to something else, such as an expired token.</summary>
 internal static class RetryLayers
 {
-    private const int MaxHops = 3;
-
     public static bool RepeatsFailures(HandlerStep step, FactContext context, CancellationToken cancellationToken) =>
         step.Repeats
         && ResilienceCalls.Is(step.Call, context)
@@ -20,7 +18,7 @@ internal static class RetryLayers
             ResilienceCalls.TransientPolicy => true,
             ResilienceCalls.Policy => step.Call.Arguments.FirstOrDefault(a => a.Parameter?.Ordinal == 1)?.Value is { } policy
                 && !DependsOnRequest(policy)
-                && HandlesTransient(policy, MaxHops, context, cancellationToken),
+                && ValueFlow.SearchParts(policy, context, cancellationToken).Any(HandlesTransientErrors) == true,
             _ => false,
         };
 
@@ -66,38 +64,7 @@ internal static class RetryLayers
     private static bool DependsOnRequest(IOperation selector) =>
         selector.Descendants().OfType<IParameterReferenceOperation>().Any(p => p.Parameter.Type.Name == "HttpRequestMessage");
 
-    private static bool HandlesTransient(IOperation value, int hops, FactContext context, CancellationToken cancellationToken)
-    {
-        if (hops == 0)
-        {
-            return false;
-        }
-
-        var sources = SourceBodies.BodiesInCompilation(context);
-        foreach (var operation in value.DescendantsAndSelf())
-        {
-            var isTransient = operation switch
-            {
-                IInvocationOperation { TargetMethod: { Name: "HandleTransientHttpError" } method } =>
-                    method.ContainingType.IsInNamespace("Polly"),
-                IInvocationOperation call => sources.BodyOfMethod(call.TargetMethod, cancellationToken) is { } body
-                    && HandlesTransient(body, hops - 1, context, cancellationToken),
-                IMethodReferenceOperation method => sources.BodyOfMethod(method.Method, cancellationToken) is { } body
-                    && HandlesTransient(body, hops - 1, context, cancellationToken),
-                ILocalReferenceOperation local => sources
-                    .Values(local.Local, cancellationToken)
-                    .Any(v => HandlesTransient(v, hops - 1, context, cancellationToken)),
-                IFieldReferenceOperation field => sources
-                    .Values(field.Field, cancellationToken)
-                    .Any(v => HandlesTransient(v, hops - 1, context, cancellationToken)),
-                _ => false,
-            };
-            if (isTransient)
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    private static bool HandlesTransientErrors(IOperation part) =>
+        part is IInvocationOperation { TargetMethod: { Name: "HandleTransientHttpError" } method }
+        && method.ContainingType.IsInNamespace("Polly");
 }

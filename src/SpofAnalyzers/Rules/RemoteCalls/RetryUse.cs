@@ -10,8 +10,6 @@ namespace SpofAnalyzers.Rules;
 /// <param name="Client">Name of the client that gets it.</param>
 internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded, string? Client)
 {
-    private const int MaxHops = 4;
-
     private static readonly string[] BackgroundInterfaces =
     [
         "IHostedService",
@@ -22,14 +20,29 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
     ];
 
     public static RetryUse RetriesOfPolicy(IOperation policy, FactContext context, CancellationToken cancellationToken) =>
-        RetriesOfPolicy(policy, context, MaxHops, cancellationToken);
+        Classify(
+            new FlowSearch<IOperation>([policy], p => GetNextUse(p, context, cancellationToken)).GetEnds().FirstOrDefault()
+                ?? policy,
+            context,
+            cancellationToken
+        );
 
     /// <summary>True where no request waits for the operation.</summary>
     public static bool IsInBackground(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         IsBackgroundType(operation.EnclosingSymbol()?.ContainingType)
         || CodePhase.PhaseOfOperation(operation, context, cancellationToken) != UsePhase.Request;
 
-    private static RetryUse RetriesOfPolicy(IOperation policy, FactContext context, int hops, CancellationToken cancellationToken)
+    /// <summary>Returns the first read of the local that stores the policy, or the only call of the method that returns it.</summary>
+    private static IEnumerable<IOperation> GetNextUse(IOperation policy, FactContext context, CancellationToken cancellationToken)
+    {
+        var outermost = Outermost(policy);
+        var uses = MayBeBounded(outermost, context, cancellationToken)
+            ? null
+            : ValueFlow.GetDestinations(outermost, context, cancellationToken);
+        return uses is [_] or [ILocalReferenceOperation, ..] ? [uses[0]] : [];
+    }
+
+    private static RetryUse Classify(IOperation policy, FactContext context, CancellationToken cancellationToken)
     {
         var outermost = Outermost(policy);
         if (MayBeBounded(outermost, context, cancellationToken))
@@ -46,10 +59,6 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
                 return OfReceiver(receiver, context, cancellationToken);
             case IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation lambda } }:
                 return lambda.ReceivingCall() is { } taker ? OfReceiver(taker, context, cancellationToken) : Defined(policy);
-            case IReturnOperation when hops > 0 && Callers.Get(context).FindOnlyCaller(policy, cancellationToken) is { } call:
-                return RetriesOfPolicy(call, context, hops - 1, cancellationToken);
-            case IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } }:
-                return OfLocal(local, outermost, context, hops, cancellationToken);
             case IExpressionStatementOperation when EnclosingLambda(outermost)?.ReceivingCall() is { } configured:
                 return OfReceiver(configured, context, cancellationToken);
             default:
@@ -71,23 +80,6 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
                 CallLimits.At(c, context, cancellationToken) is { } call && IsInBackground(call, context, cancellationToken)
             );
         return new(true, isBackground, client?.Resilience.HasCircuitBreaker == true, client?.Name);
-    }
-
-    private static RetryUse OfLocal(
-        ILocalSymbol local,
-        IOperation origin,
-        FactContext context,
-        int hops,
-        CancellationToken cancellationToken
-    )
-    {
-        var uses = origin
-            .Root()
-            .Descendants()
-            .OfType<ILocalReferenceOperation>()
-            .Where(r => SymbolEqualityComparer.Default.Equals(r.Local, local))
-            .ToList();
-        return hops == 0 || uses.Count == 0 ? Defined(origin) : RetriesOfPolicy(uses[0], context, hops - 1, cancellationToken);
     }
 
     /// <summary>Kept for others: who executes it is not known, unless its type only works in the background.</summary>

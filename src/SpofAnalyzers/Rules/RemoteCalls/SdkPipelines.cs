@@ -12,18 +12,18 @@ internal sealed class SdkPipelines
         "ExecuteOutcomeAsync",
     ];
 
-    private readonly HashSet<string> _roots;
-
-    private SdkPipelines(HashSet<string> roots) => _roots = roots;
+    private readonly HashSet<string> _roots = new(StringComparer.Ordinal);
+    private bool _isCutShort;
 
     public static SdkPipelines PipelinesInCompilation(FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c => Find(c, cancellationToken));
 
-    public bool Contains(string root) => _roots.Contains(root);
+    /// <summary>Returns true if a pipeline calls a client of the vendor, or runs more code than was searched.</summary>
+    public bool MayContain(string root) => _isCutShort || _roots.Contains(root);
 
     private static SdkPipelines Find(FactContext context, CancellationToken cancellationToken)
     {
-        var roots = new HashSet<string>(StringComparer.Ordinal);
+        var pipelines = new SdkPipelines();
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
             var summary = TreeSummary.SummaryOfFile(tree, cancellationToken);
@@ -42,41 +42,26 @@ internal sealed class SdkPipelines
                     {
                         if (SourceBodies.BodiesInCompilation(context).OfDelegate(argument.Value, cancellationToken) is { } body)
                         {
-                            Take(body, roots, context, 2, cancellationToken);
+                            pipelines.AddVendors(body, context, cancellationToken);
                         }
                     }
                 }
             }
         }
 
-        return new(roots);
+        return pipelines;
     }
 
-    private static void Take(
-        IOperation body,
-        HashSet<string> roots,
-        FactContext context,
-        int hops,
-        CancellationToken cancellationToken
-    )
+    private void AddVendors(IOperation body, FactContext context, CancellationToken cancellationToken)
     {
-        foreach (var call in body.Descendants().OfType<IInvocationOperation>())
+        var bodies = Callees.Get(context).Search([body], Callees.GetCalls, cancellationToken);
+        foreach (var call in bodies.GetNodes().SelectMany(Callees.GetCalls))
         {
-            foreach (var type in new[] { call.TargetMethod.ContainingType, call.Receiver()?.Core().Type })
-            {
-                if (VendorUses.Root(type) is { } root)
-                {
-                    roots.Add(root);
-                }
-            }
-
-            if (
-                hops > 0
-                && SourceBodies.BodiesInCompilation(context).BodyOfMethod(call.TargetMethod, cancellationToken) is { } inner
-            )
-            {
-                Take(inner, roots, context, hops - 1, cancellationToken);
-            }
+            _roots.UnionWith(
+                new[] { call.TargetMethod.ContainingType, call.Receiver()?.Core().Type }.Select(VendorUses.Root).OfType<string>()
+            );
         }
+
+        _isCutShort |= bodies.IsCutShort;
     }
 }

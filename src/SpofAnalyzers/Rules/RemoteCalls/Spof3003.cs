@@ -127,16 +127,9 @@ internal sealed class Spof3003() : OperationRule(Rule)
     private static bool IsSettled(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
         var sources = SourceBodies.BodiesInCompilation(context);
-        var scopes = new List<IOperation> { value };
-        scopes.AddRange(
-            value
-                .DescendantsAndSelf()
-                .OfType<IInvocationOperation>()
-                .Select(i => sources.BodyOfMethod(i.TargetMethod, cancellationToken))
-                .OfType<IOperation>()
-        );
-        return scopes
-            .SelectMany(s => s.DescendantsAndSelf())
+        var parts = ValueFlow.SearchParts(value, context, cancellationToken);
+        var isSettled = parts
+            .GetNodes()
             .All(o =>
                 o switch
                 {
@@ -152,6 +145,7 @@ internal sealed class Spof3003() : OperationRule(Rule)
                     _ => true,
                 }
             );
+        return isSettled && !parts.IsCutShort;
     }
 
     private static string? NoRetry(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>

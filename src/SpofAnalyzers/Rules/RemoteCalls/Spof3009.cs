@@ -8,9 +8,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3009() : OperationRule(Rule)
 {
-    /// <summary>Methods that the result of the call is returned through.</summary>
-    private const int MaxHops = 3;
-
     private const string Fix =
         "Add other hosts with 'ConfigureOrderedGroups', or add service discovery after the hedging handler. With a single host, a retry has the same effect and causes less load.";
 
@@ -31,7 +28,7 @@ internal sealed class Spof3009() : OperationRule(Rule)
         if (
             operation is not IInvocationOperation call
             || !ResilienceCalls.Is(call, context)
-            || MayRoute(call, MaxHops, context, cancellationToken)
+            || MayRoute(call, context, cancellationToken)
         )
         {
             return null;
@@ -64,36 +61,30 @@ internal sealed class Spof3009() : OperationRule(Rule)
     }
 
     /// <summary>True when the result is used to set routes or actions, or goes where that cannot be seen.</summary>
-    private static bool MayRoute(IOperation call, int hops, FactContext context, CancellationToken cancellationToken)
+    private static bool MayRoute(IOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        IOperation at = call;
-        while (at.User() is IInvocationOperation or IArgumentOperation { Parent: IInvocationOperation })
-        {
-            var next = at.User() is IArgumentOperation { Parent: { } parent } ? parent : at.User()!;
-            if (
-                !((IInvocationOperation)next).TargetMethod.Name.StartsWith("Configure", StringComparison.Ordinal)
-                && !((IInvocationOperation)next).TargetMethod.Name.StartsWith("SelectPipeline", StringComparison.Ordinal)
-            )
-            {
-                return true;
-            }
+        var uses = new FlowSearch<IOperation>([call], use =>
+            GetConfiguringCall(use) is { } next ? [next] : ValueFlow.GetDestinations(use, context, cancellationToken) ?? []
+        );
+        return uses.Any(use => use.AssignmentsTo("ActionGenerator").Any() || Escapes(use)) != false;
 
-            at = next;
-        }
-
-        return at.AssignmentsTo("ActionGenerator").Any()
-            || at.User() switch
-            {
-                IExpressionStatementOperation
-                or IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation } } => false,
-                IReturnOperation
-                    when hops > 0
-                        && SourceBodies.BodiesInCompilation(context).EnclosingMethod(at, cancellationToken) is { } method =>
-                    Callers.Get(context).FindKnown(method, cancellationToken) is not { Count: > 0 } callers
-                        || callers.Any(c => MayRoute(c, hops - 1, context, cancellationToken)),
-                _ => true,
-            };
+        bool Escapes(IOperation use) =>
+            use.User()
+                is not (
+                    IExpressionStatementOperation
+                    or IReturnOperation { Parent: IBlockOperation { Parent: IAnonymousFunctionOperation } }
+                )
+            && GetConfiguringCall(use) is null
+            && ValueFlow.GetDestinations(use, context, cancellationToken) is null;
     }
+
+    /// <summary>Returns the call that receives the builder if it only sets options.</summary>
+    private static IInvocationOperation? GetConfiguringCall(IOperation builder) =>
+        ((builder.User() as IArgumentOperation)?.Parent ?? builder.User())
+            is IInvocationOperation { TargetMethod.Name: var name } call
+        && (name.StartsWith("Configure", StringComparison.Ordinal) || name.StartsWith("SelectPipeline", StringComparison.Ordinal))
+            ? call
+            : null;
 
     /// <summary>The platform may have several instances behind such a name.</summary>
     private static bool IsBalanced(AddressFact address, FactContext context) =>

@@ -31,7 +31,7 @@ internal sealed class Spof3011() : OperationRule(Rule)
         return
             found is not { } sdk
             || DevelopmentOnly.Covers(operation)
-            || SdkPipelines.PipelinesInCompilation(context, cancellationToken).Contains(sdk.Root)
+            || SdkPipelines.PipelinesInCompilation(context, cancellationToken).MayContain(sdk.Root)
             ? null
             : Finding(operation.Syntax.GetLocation(), Fix, sdk.Subject, sdk.Client)
                 .With("dependencyKind", "sdk")

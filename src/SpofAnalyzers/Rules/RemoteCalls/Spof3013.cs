@@ -8,7 +8,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3013() : OperationRule(Rule)
 {
-    private const int MaxCallers = 3;
     private const string Fix =
         "Move the call to a background service that retries. Report the service as not ready until the call succeeds. Alternatively, catch the exception and start without the result.";
 
@@ -29,23 +28,22 @@ internal sealed class Spof3013() : OperationRule(Rule)
         operation is IInvocationOperation call
         && RemoteWork.Needed(call, context) is { } remote
         && CodePhase.PhaseOfOperation(call, context, cancellationToken) == UsePhase.Startup
-        && IsFatal(call, MaxCallers, context, cancellationToken)
+        && IsFatal(call, context, cancellationToken)
         && !DevelopmentOnly.Covers(call)
             ? Finding(call.NameLocation(), Fix, call.TargetMethod.Name, remote)
                 .With("dependencyKind", remote == "the remote service" ? "http" : "connection")
             : null;
 
     /// <summary>True when its failure leaves the method, and the methods that lead here, uncaught and untried.</summary>
-    private static bool IsFatal(IOperation call, int hops, FactContext context, CancellationToken cancellationToken)
+    private static bool IsFatal(IOperation call, FactContext context, CancellationToken cancellationToken)
     {
-        var protection = CallProtection.ProtectionOfCall(call, context, cancellationToken);
-        if (protection.Outcome is not (CallOutcome.Propagates or CallOutcome.Rethrows) || protection.IsPiped)
-        {
-            return false;
-        }
+        var callers = new FlowSearch<IOperation>([call], site =>
+            IsUnhandled(site) ? Callers.Get(context).FindAllCallers(site, cancellationToken) ?? [] : []
+        );
+        return callers.GetEnds().Any(IsUnhandled);
 
-        return hops == 0
-            || Callers.Get(context).FindOnlyCaller(call, cancellationToken) is not { } caller
-            || IsFatal(caller, hops - 1, context, cancellationToken);
+        bool IsUnhandled(IOperation site) =>
+            CallProtection.ProtectionOfCall(site, context, cancellationToken)
+                is { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false };
     }
 }

@@ -87,22 +87,13 @@ internal static class Spof4002Channels
             );
 
     /// <summary>Handed to the container: in the arguments of a registration, or kept in a local that is.</summary>
-    private static bool IsRegistered(IOperation creation)
-    {
-        for (var at = creation.Parent; at is not null; at = at.Parent)
-        {
-            switch (at)
-            {
-                case IInvocationOperation { TargetMethod.Name: "AddSingleton" or "TryAddSingleton" or "AddKeyedSingleton" }:
-                    return true;
-                case IVariableDeclaratorOperation { Symbol: var local }:
-                    return at.Root()
-                        .Descendants()
-                        .OfType<ILocalReferenceOperation>()
-                        .Any(r => SymbolEqualityComparer.Default.Equals(r.Local, local) && IsRegistered(r));
-            }
-        }
-
-        return false;
-    }
+    private static bool IsRegistered(IOperation creation) =>
+        new FlowSearch<IOperation>([creation], use =>
+            use.Ancestors().OfType<IVariableDeclaratorOperation>().Take(1).SelectMany(v => ValueFlow.FindReads(v.Symbol, use))
+        ).Any(use =>
+            use.Ancestors()
+                .TakeWhile(a => a is not IVariableDeclaratorOperation)
+                .OfType<IInvocationOperation>()
+                .Any(c => c.TargetMethod.Name is "AddSingleton" or "TryAddSingleton" or "AddKeyedSingleton")
+        ) == true;
 }

@@ -94,11 +94,12 @@ internal sealed class Spof4009() : TypeRule(Rule)
             .OfType<IOperation>()
             .ToArray();
 
-        // The round and what it calls in this compilation, two steps away: the rest is out of sight.
-        var all = WithCalled(WithCalled(own));
+        var search = Callees.Get(context).Search(own, Callees.GetCalls, cancellationToken);
+        var all = search.GetNodes().ToArray();
         var calls = all.SelectMany(b => b.Descendants()).OfType<IInvocationOperation>().ToArray();
         if (
             (Array.Find(calls, Sends) ?? Array.Find(calls, Writes)) is not { } write
+            || search.IsCutShort
             || all.Any(b => TakesOwnership(b.Syntax))
             || type.DeclaringSyntaxReferences.Any(r => TakesOwnership(r.GetSyntax(cancellationToken)))
         )
@@ -122,16 +123,6 @@ internal sealed class Spof4009() : TypeRule(Rule)
             && !Array.Exists(calls, c => CallVerbs.StartsWithWord(c.TargetMethod.Name, Taking))
             && !KeyWords.SplitIntoWords(type.Name).Any(OfEachInstance.Contains);
         return isDoneTwice ? finding.WithSeveralInstances("each runs the job") : finding;
-
-        IOperation[] WithCalled(IOperation[] code) =>
-            [
-                .. code.Union(
-                    code.SelectMany(b => b.Descendants())
-                        .OfType<IInvocationOperation>()
-                        .Select(c => Callees.Get(context).FindBody(c.TargetMethod, cancellationToken))
-                        .OfType<IOperation>()
-                ),
-            ];
     }
 
     private static bool Sends(IInvocationOperation call) =>

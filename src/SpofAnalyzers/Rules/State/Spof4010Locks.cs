@@ -33,7 +33,7 @@ internal static class Spof4010Locks
         if (
             arguments.Argument("share") is not { ConstantValue: { HasValue: true, Value: 0 } }
             || arguments.Argument("path") is not { } path
-            || LastPart(path, context, cancellationToken, depth: 0) is not { } part
+            || GetLastPart(path, context, cancellationToken) is not { } part
         )
         {
             return null;
@@ -61,46 +61,7 @@ internal static class Spof4010Locks
         || name.Equals("lock", StringComparison.OrdinalIgnoreCase)
         || name.EndsWith("lockfile", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>The constant end of a path: of a joined path its last part.</summary>
-    private static string? LastPart(IOperation path, FactContext context, CancellationToken cancellationToken, int depth)
-    {
-        if (depth > 4)
-        {
-            return null;
-        }
-
-        var value = path.Core();
-        return value switch
-        {
-            { ConstantValue: { HasValue: true, Value: string text } } => text,
-            ILocalReferenceOperation local => LocalWrites.Single(local) is { } written
-                ? LastPart(written, context, cancellationToken, depth + 1)
-                : null,
-            IFieldReferenceOperation { Field: var field } => SourceBodies
-                .BodiesInCompilation(context)
-                .Values(field, cancellationToken)
-                .ToArray()
-                is [var only]
-                ? LastPart(only, context, cancellationToken, depth + 1)
-                : null,
-            IBinaryOperation { RightOperand: var end } => LastPart(end, context, cancellationToken, depth + 1),
-            IInterpolatedStringOperation { Parts: [.., IInterpolatedStringTextOperation { Text: var end }] } => LastPart(
-                end,
-                context,
-                cancellationToken,
-                depth + 1
-            ),
-            IInvocationOperation
-            {
-                TargetMethod: { Name: "Combine" or "Join", ContainingType.Name: "Path" },
-                Arguments: [.., var last]
-            } => LastPart(
-                last.Value is IArrayCreationOperation { Initializer.ElementValues: [.., var element] } ? element : last.Value,
-                context,
-                cancellationToken,
-                depth + 1
-            ),
-            _ => null,
-        };
-    }
+    /// <summary>Returns the constant end of a path, or null if the end is computed.</summary>
+    private static string? GetLastPart(IOperation path, FactContext context, CancellationToken cancellationToken) =>
+        ValueFlow.SplitPath(path, context, cancellationToken)?.LastOrDefault()?.ConstantValue.Value as string;
 }

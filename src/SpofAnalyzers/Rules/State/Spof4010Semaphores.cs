@@ -101,15 +101,11 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
             .OfType<IInvocationOperation>()
             .Where(c => c.Syntax.SpanStart > wait.Syntax.SpanStart)
             .ToArray();
-        var all = guarded
-            .Concat(
-                guarded
-                    .Select(c => SourceBodies.BodiesInCompilation(context).BodyOfMethod(c.TargetMethod, cancellationToken))
-                    .OfType<IOperation>()
-                    .SelectMany(b => b.Descendants())
-                    .OfType<IInvocationOperation>()
-            )
-            .ToArray();
+        var callees = Callees.Get(context);
+        var bodies = guarded.Select(c => callees.FindBody(c.TargetMethod, cancellationToken)).OfType<IOperation>();
+        var all = guarded.Concat(
+            callees.Search(bodies, Callees.GetCalls, cancellationToken).GetNodes().SelectMany(Callees.GetCalls)
+        );
         var isAsked = false;
         foreach (var call in all)
         {

@@ -3,8 +3,6 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Tells paths below the program's own folder from all others.</summary>
 internal static class Spof4011Paths
 {
-    private const int MaxSteps = 6;
-
     /// <summary>Words of folders and files that may be lost.</summary>
     private static readonly string[] Passing = ["temp", "tmp", "log", "cache", "thumb", "dump", "trace", "health"];
 
@@ -14,8 +12,7 @@ internal static class Spof4011Paths
     /// <summary>The root of the path in words, when it is the program's own folder; null for other, configured and passing places.</summary>
     public static string? Root(IOperation path, FactContext context, CancellationToken cancellationToken)
     {
-        var parts = new List<IOperation>();
-        if (!Split(path, parts, context, cancellationToken, 0) || parts.Count == 0 || parts.Any(IsPassing))
+        if (ValueFlow.SplitPath(path, context, cancellationToken) is not [_, ..] parts || parts.Any(IsPassing))
         {
             return null;
         }
@@ -31,69 +28,6 @@ internal static class Spof4011Paths
             { ConstantValue: { HasValue: true, Value: string text } } => Kept.FirstOrDefault(k => StartsWithFolder(text, k)),
             _ => null,
         };
-    }
-
-    /// <summary>The values that a path is joined from; false when it is too long to follow.</summary>
-    private static bool Split(
-        IOperation path,
-        List<IOperation> parts,
-        FactContext context,
-        CancellationToken cancellationToken,
-        int depth
-    )
-    {
-        if (depth > MaxSteps)
-        {
-            return false;
-        }
-
-        IEnumerable<IOperation> inner;
-        switch (path.Core())
-        {
-            case { ConstantValue.HasValue: true } constant:
-                parts.Add(constant);
-                return true;
-            case ILocalReferenceOperation local when LocalWrites.Single(local) is { } written:
-                inner = [written];
-                break;
-            case IFieldReferenceOperation { Field: { } field } reference
-                when SourceBodies.BodiesInCompilation(context).Values(field, cancellationToken).ToArray() is [var only]
-                    && only != reference:
-                inner = [only];
-                break;
-            case IInvocationOperation { TargetMethod: { IsVirtual: false, IsOverride: false } own }
-                when MemberWrites.WritesInCompilation(context).Returned(own.OriginalDefinition, cancellationToken)
-                    is { } returned:
-                inner = [returned];
-                break;
-            case IPropertyReferenceOperation { Property: { IsVirtual: false, IsOverride: false } own }
-                when MemberWrites.WritesInCompilation(context).Returned(own.OriginalDefinition, cancellationToken) is { } held:
-                inner = [held];
-                break;
-            case IInvocationOperation
-            {
-                TargetMethod: { Name: "Combine" or "Join" or "GetFullPath", ContainingType.Name: "Path" }
-            } join:
-                inner = join.Arguments.SelectMany(a =>
-                    a.Value is IArrayCreationOperation { Initializer.ElementValues: var elements }
-                        ? elements.AsEnumerable()
-                        : [a.Value]
-                );
-                break;
-            case IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } sum:
-                inner = [sum.LeftOperand, sum.RightOperand];
-                break;
-            case IInterpolatedStringOperation { Parts: var pieces }:
-                inner = pieces.Select(p =>
-                    p is IInterpolatedStringTextOperation text ? text.Text : ((IInterpolationOperation)p).Expression
-                );
-                break;
-            case var other:
-                parts.Add(other);
-                return true;
-        }
-
-        return inner.All(i => Split(i, parts, context, cancellationToken, depth + 1));
     }
 
     private static bool IsPassing(IOperation part)

@@ -9,18 +9,16 @@ internal static class Spof2008Start
 
     private const string FirstUse = "everything that uses the multiplexer fails";
 
-    private const int MaxCallers = 3;
-
     /// <summary>For the message; null where the multiplexer is not made for the whole process, or not at a time that can be told.</summary>
     public static string? Consequence(IInvocationOperation connect, FactContext context, CancellationToken cancellationToken) =>
-        StartThatRuns(connect, context, cancellationToken, MaxCallers);
+        Callers
+            .Get(context)
+            .SearchOnlyCallers(connect, cancellationToken)
+            .GetNodes()
+            .Select(site => GetConsequenceAt(site, context, cancellationToken))
+            .FirstOrDefault(text => text is not null);
 
-    private static string? StartThatRuns(
-        IOperation operation,
-        FactContext context,
-        CancellationToken cancellationToken,
-        int callers
-    )
+    private static string? GetConsequenceAt(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
         if (operation.Ancestors().OfType<IAnonymousFunctionOperation>().FirstOrDefault() is { } lambda)
         {
@@ -37,18 +35,7 @@ internal static class Spof2008Start
             return Kept; // A type whose initialiser threw throws again at every use.
         }
 
-        if (IsStarted(operation, context, cancellationToken))
-        {
-            return NoStart;
-        }
-
-        return
-            callers > 0
-            && SourceBodies.BodiesInCompilation(context).EnclosingMethod(operation, cancellationToken)
-                is { MethodKind: MethodKind.Ordinary or MethodKind.LocalFunction } method
-            && Callers.Get(context).FindOnly(method, cancellationToken) is { } call
-            ? StartThatRuns(call, context, cancellationToken, callers - 1)
-            : null;
+        return IsStarted(operation, context, cancellationToken) ? NoStart : null;
     }
 
     private static bool IsStarted(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
