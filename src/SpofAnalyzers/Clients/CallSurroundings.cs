@@ -47,7 +47,7 @@ internal sealed class CallSurroundings(FactContext context, CancellationToken ca
             IsLimited = site.IsLimited || contexts.All(c => c.IsLimited),
             IsAlternative = own.Count == 0,
             AlternativeOf = own.Count == 0 ? [.. firsts.SelectMany(f => f!).Distinct()] : [],
-            Phase = CodePhase.InHostedType(call, method => Callers.Get(context).FindInvocations(method, cancellationToken)),
+            Phase = CodePhase.GetPhaseInHostedService(call, context, cancellationToken) ?? UsePhase.Request,
         };
     }
 

@@ -40,12 +40,12 @@ internal static class ConnectionPhase
             // A client that connects when it is first used is needed then, and by whom it belongs to.
             return
                 operation is IObjectCreationOperation
-                && CodePhase.PhaseOfOperation(operation, context, cancellationToken) == UsePhase.Background
+                && CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Background
                 ? UsePhase.Background
                 : UsePhase.Request;
         }
 
-        var phase = CodePhase.PhaseOfOperation(opening, context, cancellationToken);
+        var phase = CodePhase.GetPhase(opening, context, cancellationToken);
         var isMultiplexer = opening is IInvocationOperation { TargetMethod.ContainingType.Name: "ConnectionMultiplexer" };
         if (isMultiplexer && options.Contains(ClientOptions.ConnectsLater))
         {

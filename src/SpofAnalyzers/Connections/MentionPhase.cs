@@ -67,5 +67,5 @@ internal static class MentionPhase
     private static bool IsAtStart(SyntaxNode mention, FactContext context, CancellationToken cancellationToken) =>
         mention.FirstAncestorOrSelf<TypeArgumentListSyntax>()?.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } call
         && context.Model(mention.SyntaxTree).GetOperation(call, cancellationToken) is { } operation
-        && CodePhase.PhaseOfOperation(operation, context, cancellationToken) == UsePhase.Startup;
+        && CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Startup;
 }

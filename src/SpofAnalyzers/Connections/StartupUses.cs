@@ -45,7 +45,7 @@ internal sealed class StartupUses
 
     private static IInvocationOperation? AtStart(FactContext context, SyntaxNode node, CancellationToken cancellationToken) =>
         context.Model(node.SyntaxTree).GetOperation(node, cancellationToken) is IInvocationOperation call
-        && CodePhase.PhaseOfOperation(call, context, cancellationToken) == UsePhase.Startup
+        && CodePhase.GetPhase(call, context, cancellationToken) == UsePhase.Startup
         && !DevelopmentOnly.Covers(call)
         && !Substitutes.Cover(call, context, cancellationToken)
             ? call

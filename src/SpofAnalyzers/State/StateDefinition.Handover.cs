@@ -39,8 +39,7 @@ internal sealed partial class StateDefinition
                 IsInsertion(u, StateShape.Map) && !IsSetup(u) && (IsKeyedByCaller(u) || (isTakenByCaller && IsKeyMade(u)))
             )
             .ToList();
-        var later = uses.Where(u => leaving.Count > 0 && !leaving.Exists(l => l.Scope == u.Scope) && !RuntimeCode.IsShutdown(u))
-            .ToList();
+        var later = uses.Where(u => leaving.Count > 0 && !leaving.Exists(l => l.Scope == u.Scope) && !u.IsInShutdown).ToList();
         if (IsWaiter(member.Container!.Element))
         {
             return later.Exists(u => u.IsLookup || TakesValue(u)) ? "the waiting subscribers" : null;

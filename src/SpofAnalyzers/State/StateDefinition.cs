@@ -16,7 +16,6 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         "AddModule",
     ];
 
-    private readonly RuntimeCode _runtime = new(index);
     private readonly Dictionary<CodeBody, (BodyFlow Flow, ValueOrigins Origins)> _flows = [];
     private readonly bool _isListedOwner = IsListed(owner, index.Context.Options.StateTypesCritical);
 
@@ -102,7 +101,9 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         // The costly question comes last: who calls the code that inserts.
         var runtime = insertions
             .Where(i =>
-                !RuntimeCode.IsShutdown(i.Use) && !DevelopmentOnly.Covers(i.Use.Site) && _runtime.Runs(i.Use, cancellationToken)
+                !i.Use.IsInShutdown
+                && !DevelopmentOnly.Covers(i.Use.Site)
+                && !CodePhase.IsInitialization(i.Use.Site, index.Context, cancellationToken)
             )
             .OrderBy(i => i.Use.IsNested)
             .ThenBy(i => i.Content == InsertedContent.Pile)
@@ -119,9 +120,7 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         }
 
         var removals = uses.Where(u =>
-                u.Kind is ContainerOperation.Remove or ContainerOperation.Clear
-                && !RuntimeCode.IsShutdown(u)
-                && !IsConstruction(u)
+                u.Kind is ContainerOperation.Remove or ContainerOperation.Clear && !u.IsInShutdown && !IsConstruction(u)
             )
             .OrderBy(u => u.Kind)
             .ThenBy(u => u.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal)
@@ -210,7 +209,7 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
 
         // A private step of a method that persists.
         var calls = Callers.Get(index.Context).FindKnown(method, cancellationToken);
-        return calls.Count > 0 && calls.All(c => WriteThrough.IsIn(RuntimeCode.ScopeOf(c)));
+        return calls.Count > 0 && calls.All(c => WriteThrough.IsIn(Callbacks.GetScope(c)));
     }
 
     /// <summary>A hosted service collects items and hands them on in batches.</summary>

@@ -28,10 +28,14 @@ internal sealed record StateUse(ContainerOperation Kind, IOperation Site, CodeBo
     /// <summary>A fetched value is more than returned: it is compared or changed.</summary>
     public bool UsesFetched { get; init; }
 
+    /// <summary>True in code that disposes or stops the owner.</summary>
+    public bool IsInShutdown =>
+        Body.Owner.Name is "Dispose" or "DisposeAsync" or "StopAsync" or "StoppingAsync" or "StoppedAsync";
+
     public Location Location => Site.Syntax.GetLocation();
 
     /// <summary>The function that runs as one: the innermost lambda that is a handler of its own, else the whole body.</summary>
-    public IOperation Scope { get; } = RuntimeCode.ScopeOf(Site);
+    public IOperation Scope { get; } = Callbacks.GetScope(Site);
 }
 
 /// <summary>Collects what bodies do to a member.</summary>

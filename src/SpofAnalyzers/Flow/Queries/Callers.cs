@@ -63,7 +63,8 @@ internal sealed class Callers
         foreach (var tree in _context.Compilation.SyntaxTrees)
         {
             var summary = TreeSummary.SummaryOfFile(tree, cancellationToken);
-            if (!summary.MayMention(member.Name) || !summary.MayMentionTypeOrBase(member.ContainingType))
+            var isDeclaringFile = member.DeclaringSyntaxReferences.Any(r => r.SyntaxTree == tree);
+            if (!isDeclaringFile && !(summary.MayMention(member.Name) && summary.MayMentionTypeOrBase(member.ContainingType)))
             {
                 continue;
             }

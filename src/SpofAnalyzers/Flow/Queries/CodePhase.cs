@@ -1,11 +1,10 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>When a piece of code runs: while the host is built and started, per request, or as background work.</summary>
+/// <summary>Determines when code runs: at startup, for requests, or as background work.</summary>
 internal static class CodePhase
 {
-    private const int MaxCallers = 5;
-
-    private static readonly HashSet<string> HostBuilding = new(StringComparer.Ordinal)
+    /// <summary>An extension method of one of these types runs while the host is built.</summary>
+    private static readonly HashSet<string> HostTypes = new(StringComparer.Ordinal)
     {
         "IServiceCollection",
         "IHostApplicationBuilder",
@@ -19,145 +18,184 @@ internal static class CodePhase
         "IWebHost",
     };
 
-    /// <summary>Methods that run the lambda they are given at once.</summary>
-    private static readonly HashSet<string> RunAtOnce = new(StringComparer.Ordinal)
-    {
-        "ConfigureServices",
-        "ConfigureAppConfiguration",
-        "ConfigureHostConfiguration",
-        "ConfigureWebHostDefaults",
-        "ConfigureWebHost",
-        "Run",
-        "Execute",
-        "ExecuteAsync",
-        "ForEach",
-        "Invoke",
-    };
-
-    public static UsePhase PhaseOfOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        PhaseOfOperation(operation, context, cancellationToken, MaxCallers);
-
     /// <summary>
-    /// Background inside the type of a hosted service, start-up where it is started; request anywhere else, and in what other types call.
+    /// Returns <see cref="UsePhase.Startup"/> or <see cref="UsePhase.Background"/> if every call path proves it. Otherwise returns
+    /// <see cref="UsePhase.Request"/>, which means that the code may run at any time.
     /// </summary>
-    public static UsePhase InHostedType(IOperation operation, Func<IMethodSymbol, IEnumerable<IOperation>> callersOf)
+    public static UsePhase GetPhase(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
-        var symbol = operation.EnclosingSymbol();
-        if (symbol?.ContainingType is not { } type || !IsHosted(type))
+        var sites = new FlowSearch<IOperation>([operation], site =>
+            GetOwnPhase(site, context, cancellationToken) is null ? FindCallers(site) ?? [] : []
+        );
+        var phases = sites.GetEnds().Select(site => GetOwnPhase(site, context, cancellationToken) ?? UsePhase.Request).Distinct();
+        if (phases.Take(2).ToList() is not [var phase] || sites.IsCutShort)
         {
             return UsePhase.Request;
         }
 
-        var member = symbol;
-        while (member.ContainingSymbol is IMethodSymbol outer)
+        return phase == UsePhase.Startup && sites.Any(Callbacks.IsDetached) == true ? UsePhase.Background : phase;
+
+        IReadOnlyList<IOperation>? FindCallers(IOperation site) =>
+            site.GetEnclosingMember() is IMethodSymbol method ? Callers.Get(context).FindAll(method, cancellationToken) : null;
+    }
+
+    /// <summary>
+    /// Returns true if the code only initializes the program or an object. This includes startup code, constructors, fluent setters and
+    /// configuration callbacks, and the methods that only such code calls.
+    /// </summary>
+    public static bool IsInitialization(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        var sites = new FlowSearch<IOperation>([operation], site =>
+            IsOwnInitialization(site, context, cancellationToken) is null ? FindCallers(site) : []
+        );
+        var ends = sites.GetEnds().Select(site => IsOwnInitialization(site, context, cancellationToken)).Distinct();
+        return ends.Take(2).ToList() is [true] && !sites.IsCutShort;
+
+        // A method that is used as a delegate may run at any time.
+        IEnumerable<IOperation> FindCallers(IOperation site)
         {
-            member = outer;
+            var calls = Callers
+                .Get(context)
+                .FindReferences(site.GetEnclosingMember()!, cancellationToken)
+                .Where(r => !MemberReference.IsInNameOf(r.Name))
+                .Select(r => r.GetCall(cancellationToken))
+                .ToList();
+            return calls.Contains(null) ? [] : calls.OfType<IOperation>();
+        }
+    }
+
+    /// <summary>Returns true if the location alone proves that the server is running: an endpoint, a controller or a hosted service's work.</summary>
+    public static bool IsServing(IOperation operation, FactContext context)
+    {
+        if (
+            operation
+                .Ancestors()
+                .OfType<IAnonymousFunctionOperation>()
+                .Any(l => l.ReceivingCall()?.TargetMethod.Extends("IEndpointRouteBuilder") == true)
+        )
+        {
+            return true;
         }
 
-        return member.Name is "StartAsync" or "StartingAsync"
-            ? ReferenceEquals(member, symbol)
-                ? UsePhase.Startup
-                : UsePhase.Background
-            : member
-                is not IMethodSymbol
+        return GetTypeMember(operation) is IMethodSymbol { MethodKind: MethodKind.Ordinary, ContainingType: { } type } method
+            && (
+                (IsHosted(type) && !IsHostedStart(method) && method.Name is not ("StopAsync" or "StoppedAsync"))
+                || context.IsOrInherits(type, "Microsoft.AspNetCore.Mvc.ControllerBase")
+            );
+    }
+
+    /// <summary>Returns the phase of code in a hosted service, or null for code in other types.</summary>
+    public static UsePhase? GetPhaseInHostedService(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (GetTypeMember(operation) is not { ContainingType: var type } member || !IsHosted(type))
+        {
+            return null;
+        }
+
+        if (IsHostedStart(member))
+        {
+            var isAwaitedByHost =
+                SymbolEqualityComparer.Default.Equals(operation.GetEnclosingMember(), member)
+                && Callbacks.FindDeferred(operation, context, cancellationToken) is null
+                && !Callbacks.IsDetached(operation);
+            return isAwaitedByHost ? UsePhase.Startup : UsePhase.Background;
+        }
+
+        var isCalledByOtherType =
+            member
+                is IMethodSymbol
                 {
                     DeclaredAccessibility: Accessibility.Public or Accessibility.Internal,
                     MethodKind: MethodKind.Ordinary
                 } method
-            || callersOf(method).All(c => SymbolsAcross.Comparer.Equals(c.EnclosingSymbol()?.ContainingType, type))
-                ? UsePhase.Background
-                : UsePhase.Request;
+            && Callers
+                .Get(context)
+                .FindKnown(method, cancellationToken)
+                .Any(c => !SymbolsAcross.Comparer.Equals(c.EnclosingSymbol()?.ContainingType, type));
+        return isCalledByOtherType ? UsePhase.Request : UsePhase.Background;
     }
 
-    private static UsePhase PhaseOfOperation(
-        IOperation operation,
-        FactContext context,
-        CancellationToken cancellationToken,
-        int callers
-    )
-    {
-        if (operation.Ancestors().OfType<IAnonymousFunctionOperation>().FirstOrDefault(l => !RunsAtOnce(l)) is { } lambda)
-        {
-            return RunsBesideRequests(lambda) ? UsePhase.Background : UsePhase.Request;
-        }
+    /// <summary>Returns true for a hosted service, also if the library that declares its base class is missing.</summary>
+    public static bool IsHosted(INamedTypeSymbol? type) =>
+        type is not null
+        && (type.AllInterfaces.Any(i => i.Name == "IHostedService") || type.BaseType?.Name is "BackgroundService");
 
-        return operation.EnclosingSymbol() switch
-        {
-            IMethodSymbol method => OfMethod(Outermost(method), context, cancellationToken, callers),
-            IFieldSymbol { IsStatic: true } or IPropertySymbol { IsStatic: true } => UsePhase.Startup,
-            _ => UsePhase.Request,
-        };
-    }
+    /// <summary>Returns true for the simple name of a type that only setup code works with.</summary>
+    public static bool IsSetupType(string name) =>
+        HostTypes.Contains(name) || name is "IEndpointRouteBuilder" or "ModelBuilder" or "IMvcBuilder" or "ContainerBuilder";
 
-    private static UsePhase OfMethod(IMethodSymbol method, FactContext context, CancellationToken cancellationToken, int callers)
+    /// <summary>Returns the phase that the location proves, or null if the callers decide.</summary>
+    private static UsePhase? GetOwnPhase(IOperation site, FactContext context, CancellationToken cancellationToken)
     {
-        if (
-            method.MethodKind == MethodKind.StaticConstructor
-            || method.Name is "<Main>$" or "Main"
-            || (
-                method.ContainingType.Name.StartsWith("Startup", StringComparison.Ordinal)
-                && method.Name is "ConfigureServices" or "Configure"
-            )
-            || (method.Extended() is { Type.Name: var extended } && HostBuilding.Contains(extended))
-        )
+        var deferred = Callbacks.FindDeferred(site, context, cancellationToken);
+        if (deferred is null && IsStartupRoot(site.GetEnclosingMember()))
         {
             return UsePhase.Startup;
         }
 
-        if (IsHosted(method.ContainingType))
+        if (GetPhaseInHostedService(site, context, cancellationToken) is { } hosted)
         {
-            return method.Name is "StartAsync" or "StartingAsync" ? UsePhase.Startup : UsePhase.Background;
+            return hosted;
         }
 
-        if (callers == 0)
+        if (deferred is null)
         {
-            return UsePhase.Request;
+            return null;
         }
 
-        return Callers.Get(context).FindAll(method, cancellationToken) is [var call]
-            ? PhaseOfOperation(call, context, cancellationToken, callers - 1)
-            : UsePhase.Request;
+        return Callbacks.IsLifetimeCallback(deferred) ? UsePhase.Background : UsePhase.Request;
     }
 
-    /// <summary><c>app.Lifetime.ApplicationStarted.Register(…)</c>: the host has started, and nobody waits for it.</summary>
-    private static bool RunsBesideRequests(IAnonymousFunctionOperation lambda) =>
-        lambda.ReceivingCall() is { TargetMethod.Name: "Register", Instance: { } token }
-        && token.Core()
-            is IPropertyReferenceOperation
-            {
-                Property.Name: "ApplicationStarted" or "ApplicationStopping" or "ApplicationStopped"
-            };
-
-    private static bool RunsAtOnce(IAnonymousFunctionOperation lambda)
+    /// <summary>Returns whether the location is initialization code, or null if the callers decide.</summary>
+    private static bool? IsOwnInitialization(IOperation site, FactContext context, CancellationToken cancellationToken)
     {
-        for (var at = lambda.Parent; at is not null; at = at.Parent)
+        if (Callbacks.FindDeferred(site, context, cancellationToken) is { } deferred)
         {
-            switch (at)
-            {
-                case IDelegateCreationOperation or IConversionOperation or IArgumentOperation:
-                    continue;
-                case IInvocationOperation call:
-                    return RunAtOnce.Contains(call.TargetMethod.Name);
-                default:
-                    return false;
-            }
+            return Callbacks.IsConfiguration(deferred);
         }
 
-        return false;
+        if (site.GetEnclosingMember() is not IMethodSymbol method || IsStartupRoot(method) || IsInitializer(method))
+        {
+            return true;
+        }
+
+        return method.MethodKind is MethodKind.Ordinary or MethodKind.LocalFunction ? null : false;
     }
 
-    private static IMethodSymbol Outermost(IMethodSymbol method)
+    private static bool IsStartupRoot(ISymbol? member) =>
+        member switch
+        {
+            IMethodSymbol { MethodKind: MethodKind.StaticConstructor } or IMethodSymbol { Name: "<Main>$" or "Main" } => true,
+            IMethodSymbol method when method.Extended() is { } extended => HostTypes.Contains(extended.Type.Name),
+            IMethodSymbol { Name: "ConfigureServices" or "Configure" } => member.ContainingType.Name.StartsWith(
+                "Startup",
+                StringComparison.Ordinal
+            ),
+            _ => member is IFieldSymbol or IPropertySymbol && member.IsStatic,
+        };
+
+    private static bool IsInitializer(IMethodSymbol method) =>
+        method.MethodKind is MethodKind.Constructor or MethodKind.Destructor
+        || method.Name is "ConfigureServices" or "Configure" or "ConfigureContainer"
+        || method.Parameters.Append(method.Extended()).Any(p => p is not null && IsSetupType(p.Type.Name))
+        || (!method.IsStatic && SymbolEqualityComparer.Default.Equals(method.ReturnType, method.ContainingType))
+        || ((IsHostedStart(method) || method.Name == "StartedAsync") && IsHosted(method.ContainingType));
+
+    private static bool IsHostedStart(ISymbol member) => member.Name is "StartAsync" or "StartingAsync";
+
+    /// <summary>Returns the member of a type that contains the operation, outside of all lambdas and local functions.</summary>
+    private static ISymbol? GetTypeMember(IOperation operation)
     {
-        while (method.MethodKind is MethodKind.AnonymousFunction && method.ContainingSymbol is IMethodSymbol outer)
+        var member = operation.EnclosingSymbol();
+        while (member?.ContainingSymbol is IMethodSymbol outer)
         {
-            method = outer;
+            member = outer;
         }
 
-        return method;
+        return member;
     }
-
-    /// <summary>True for a hosted service, also where the library that declares the base is absent.</summary>
-    public static bool IsHosted(INamedTypeSymbol? type) =>
-        type is not null
-        && (type.AllInterfaces.Any(i => i.Name == "IHostedService") || type.BaseType?.Name is "BackgroundService");
 }

@@ -37,7 +37,7 @@ internal sealed class Spof5005() : OperationRule(Rule)
                 TargetMethod: { Name: "UseShutdownTimeout", ContainingType.Name: "HostingAbstractionsWebHostBuilderExtensions" }
             } call when call.Arguments.Argument("timeout") is { } time => OfTimeout(time),
             IInvocationOperation call
-                when EndsProcess(call, context) && ServedCode.Contains(call, context) && !DevelopmentOnly.Covers(call) => Finding(
+                when EndsProcess(call, context) && CodePhase.IsServing(call, context) && !DevelopmentOnly.Covers(call) => Finding(
                 call.Syntax.GetLocation(),
                 FixExit,
                 $"'{call.TargetMethod.ContainingType.Name}.{call.TargetMethod.Name}' ends the process immediately",

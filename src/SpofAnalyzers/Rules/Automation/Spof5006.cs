@@ -50,7 +50,7 @@ internal sealed class Spof5006() : OperationRule(Rule)
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation is IInvocationOperation call
         && call.TargetMethod.ContainingType.Name is "RelationalDatabaseFacadeExtensions" or "DatabaseFacade"
-        && CodePhase.PhaseOfOperation(call, context, cancellationToken) == UsePhase.Startup
+        && CodePhase.GetPhase(call, context, cancellationToken) == UsePhase.Startup
         && !IsChosen(call)
         && !DevelopmentOnly.Covers(call)
         && AnswersRequests(context, cancellationToken)

@@ -30,7 +30,7 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
     /// <summary>True where no request waits for the operation.</summary>
     public static bool IsInBackground(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         IsBackgroundType(operation.EnclosingSymbol()?.ContainingType)
-        || CodePhase.PhaseOfOperation(operation, context, cancellationToken) != UsePhase.Request;
+        || CodePhase.GetPhase(operation, context, cancellationToken) != UsePhase.Request;
 
     /// <summary>Returns the first read of the local that stores the policy, or the only call of the method that returns it.</summary>
     private static IEnumerable<IOperation> GetNextUse(IOperation policy, FactContext context, CancellationToken cancellationToken)

@@ -29,7 +29,7 @@ internal sealed class Spof3007() : OperationRule(Rule)
             ISimpleAssignmentOperation assignment => OfTimeout(assignment, context, cancellationToken),
             IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Sockets.TcpClient") =>
                 TcpReads.WaitForever(creation)
-                && CodePhase.PhaseOfOperation(creation, context, cancellationToken) == UsePhase.Request
+                && CodePhase.GetPhase(creation, context, cancellationToken) == UsePhase.Request
                 && !DevelopmentOnly.Covers(creation)
                     ? Finding(creation.Syntax.GetLocation(), Fix, "Reading from this 'TcpClient'", "")
                     : null,

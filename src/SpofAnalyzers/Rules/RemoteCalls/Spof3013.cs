@@ -27,7 +27,7 @@ internal sealed class Spof3013() : OperationRule(Rule)
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation is IInvocationOperation call
         && RemoteWork.Needed(call, context) is { } remote
-        && CodePhase.PhaseOfOperation(call, context, cancellationToken) == UsePhase.Startup
+        && CodePhase.GetPhase(call, context, cancellationToken) == UsePhase.Startup
         && IsFatal(call, context, cancellationToken)
         && !DevelopmentOnly.Covers(call)
             ? Finding(call.NameLocation(), Fix, call.TargetMethod.Name, remote)

@@ -29,9 +29,9 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
                 is not { Type: { } type }
             || (StateIndex.StateInCompilation(context).Content.Find(type) ?? (isHandedOver ? type : null)) is not { } item
             || context.Options.StateTypesIgnored.Contains(item.Name)
-            || !(isHandedOver || ServedCode.Contains(operation, context))
+            || !(isHandedOver || CodePhase.IsServing(operation, context))
             || DevelopmentOnly.Covers(operation)
-            || WriteThrough.IsIn(RuntimeCode.ScopeOf(operation))
+            || WriteThrough.IsIn(Callbacks.GetScope(operation))
             || (!isHandedOver && HasOtherSource(type, context, cancellationToken))
         )
         {
@@ -59,7 +59,7 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
         return MakingOf(key).Any(IsDrawn)
             || (
                 key?.Core() is { ConstantValue.HasValue: false }
-                && !Reads(RuntimeCode.ScopeOf(call))
+                && !Reads(Callbacks.GetScope(call))
                 && (
                     (
                         value?.Type is { SpecialType: SpecialType.System_String or SpecialType.System_Int32 }
@@ -93,7 +93,7 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
                 && removal.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()
                     == call.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()
             )
-            .Select(RuntimeCode.ScopeOf)
+            .Select(Callbacks.GetScope)
             .Any(scope => Reads(scope) && !WriteThrough.IsIn(scope) && !scope.Descendants().Any(o => IsOn(o, "Set")));
 
     private static bool Reads(IOperation scope) => scope.Descendants().Any(o => IsOn(o, "TryGetValue") || IsOn(o, "Get"));

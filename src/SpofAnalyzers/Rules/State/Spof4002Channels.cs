@@ -76,8 +76,8 @@ internal static class Spof4002Channels
 
     /// <summary>True when the function that the operation stands in persists something in front of it.</summary>
     public static bool WritesBefore(IOperation operation) =>
-        RuntimeCode
-            .ScopeOf(operation)
+        Callbacks
+            .GetScope(operation)
             .Descendants()
             .OfType<IInvocationOperation>()
             .Any(c =>

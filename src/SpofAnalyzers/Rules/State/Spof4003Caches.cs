@@ -118,8 +118,8 @@ internal static class Spof4003Caches
             .Where(IsOfCache)
             .Any(call =>
                 call.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText.Contains("Cach") != true
-                && SpofAnalyzers
-                    .State.RuntimeCode.ScopeOf(call)
+                && Callbacks
+                    .GetScope(call)
                     .Descendants()
                     .OfType<IAwaitOperation>()
                     .All(waited => waited.Descendants().OfType<IInvocationOperation>().Any(IsOfCache))

@@ -52,7 +52,7 @@ internal static class Spof4010Locks
         CancellationToken cancellationToken
     ) =>
         creation.EnclosingSymbol() is IMethodSymbol
-        && CodePhase.PhaseOfOperation(creation, context, cancellationToken) == UsePhase.Startup;
+        && CodePhase.GetPhase(creation, context, cancellationToken) == UsePhase.Startup;
 
     private static bool IsLock(string name) =>
         name.EndsWith(".lock", StringComparison.OrdinalIgnoreCase)

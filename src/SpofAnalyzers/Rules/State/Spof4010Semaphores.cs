@@ -64,7 +64,7 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
             || IsLocal(method.Name)
             || Change(wait, context, cancellationToken) is not { } change
             || DevelopmentOnly.Covers(operation)
-            || CodePhase.PhaseOfOperation(operation, context, cancellationToken) == UsePhase.Startup
+            || CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Startup
             || CallSearch.Mentions(context, cancellationToken, "UseSqlite")
         )
         {

@@ -81,7 +81,7 @@ internal sealed class Spof4011() : OperationRule(Rule)
             path is not null
             && Spof4011Paths.Root(path, context, cancellationToken) is { } root
             && !DevelopmentOnly.Covers(operation)
-            && CodePhase.PhaseOfOperation(operation, context, cancellationToken) != UsePhase.Startup
+            && CodePhase.GetPhase(operation, context, cancellationToken) != UsePhase.Startup
             && CallSearch.Mentions(context, cancellationToken, Readers)
             ? Finding(operation.NameLocation(), Fix, name, root)
                 .With("dependencyKind", "localDisk")

@@ -39,7 +39,7 @@ internal static class Spof2008Start
     }
 
     private static bool IsStarted(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        CodePhase.PhaseOfOperation(operation, context, cancellationToken) == UsePhase.Startup;
+        CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Startup;
 
     private static string? OfLambda(IAnonymousFunctionOperation lambda)
     {

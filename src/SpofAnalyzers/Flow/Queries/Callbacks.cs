@@ -1,0 +1,119 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Determines when a lambda runs, from the method that receives it.</summary>
+internal static class Callbacks
+{
+    private static readonly HashSet<string> ImmediateMethods = new(StringComparer.Ordinal)
+    {
+        "ConfigureServices",
+        "ConfigureAppConfiguration",
+        "ConfigureHostConfiguration",
+        "ConfigureWebHostDefaults",
+        "ConfigureWebHost",
+        "Run",
+        "Execute",
+        "ExecuteAsync",
+        "ForEach",
+        "Invoke",
+    };
+
+    private static readonly string[] ConfiguringVerbs = ["Add", "TryAdd", "Configure", "PostConfigure"];
+
+    /// <summary>Returns the innermost lambda around the operation that is stored and runs later, or null.</summary>
+    public static IAnonymousFunctionOperation? FindDeferred(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        operation
+            .Ancestors()
+            .OfType<IAnonymousFunctionOperation>()
+            .FirstOrDefault(l => !IsInline(l) && !IsCalledBeforeReturn(l, context, cancellationToken));
+
+    /// <summary>Returns the code that runs as one unit: the innermost lambda that does not run inline, or else the whole body.</summary>
+    public static IOperation GetScope(IOperation operation) =>
+        operation.Ancestors().Prepend(operation).FirstOrDefault(o => o is IAnonymousFunctionOperation lambda && !IsInline(lambda))
+        ?? operation.Root();
+
+    /// <summary>Returns true inside a lambda that is started as a task which the code does not wait for.</summary>
+    public static bool IsDetached(IOperation operation) =>
+        operation
+            .Ancestors()
+            .OfType<IAnonymousFunctionOperation>()
+            .Select(l => l.ReceivingCall())
+            .Any(call =>
+                call is { TargetMethod.ContainingType.Name: "Task" or "TaskFactory" or "ThreadPool" }
+                && call.User() is IExpressionStatementOperation or ISimpleAssignmentOperation
+            );
+
+    /// <summary>Returns true for a callback of the application lifetime, such as <c>ApplicationStarted.Register(…)</c>.</summary>
+    public static bool IsLifetimeCallback(IAnonymousFunctionOperation lambda) =>
+        lambda.ReceivingCall() is { TargetMethod.Name: "Register", Instance: { } token }
+        && token.Core()
+            is IPropertyReferenceOperation
+            {
+                Property.Name: "ApplicationStarted" or "ApplicationStopping" or "ApplicationStopped"
+            };
+
+    /// <summary>Returns true for a lambda that creates or configures a service, or applies a changed configuration.</summary>
+    public static bool IsConfiguration(IAnonymousFunctionOperation lambda)
+    {
+        if (lambda.ReceivingCall() is not { TargetMethod: var method } call)
+        {
+            return false;
+        }
+
+        if (method.Name is "OnChange" or "RegisterChangeCallback")
+        {
+            return true;
+        }
+
+        return Array.Exists(ConfiguringVerbs, verb => method.Name.StartsWith(verb, StringComparison.Ordinal))
+            && (call.Instance?.Type ?? method.Parameters.FirstOrDefault()?.Type) is { Name: var receiver }
+            && (CodePhase.IsSetupType(receiver) || receiver.EndsWith("Builder", StringComparison.Ordinal));
+    }
+
+    /// <summary>Returns true if a library runs the lambda where it is written: in a query, a collection, a task or a policy.</summary>
+    private static bool IsInline(IAnonymousFunctionOperation lambda)
+    {
+        // Command-line parsers are matched by name, because their packages are often not restored.
+        if (
+            lambda.Syntax.Parent?.Parent?.Parent is InvocationExpressionSyntax parser
+            && TreeNames.NameOf(parser) is "WithParsed" or "WithParsedAsync" or "MapResult"
+        )
+        {
+            return true;
+        }
+
+        // IApplicationBuilder.Run adds a request handler.
+        if (
+            lambda.ReceivingCall()?.TargetMethod is not { ContainingType: { } type } method
+            || method.Extends("IApplicationBuilder")
+        )
+        {
+            return false;
+        }
+
+        return ImmediateMethods.Contains(method.Name)
+            || type.Name is "Parallel" or "Task" or "TaskFactory" or "ThreadPool"
+            || type.ContainingNamespace is { Name: "Linq" or "Generic" or "Concurrent" or "ObjectModel" };
+    }
+
+    /// <summary>Returns true if the receiving method is in source and calls the lambda only before it returns, outside of loops.</summary>
+    private static bool IsCalledBeforeReturn(
+        IAnonymousFunctionOperation lambda,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        lambda.ReceivingCall() is { } call
+        && lambda.Ancestors().OfType<IArgumentOperation>().First().Parameter is { } callback
+        && SourceBodies.BodiesInCompilation(context).BodyOfMethod(call.TargetMethod, cancellationToken) is { } body
+        && body.Descendants()
+            .OfType<IParameterReferenceOperation>()
+            .Where(p => p.Parameter.Name == callback.Name)
+            .All(p =>
+                p.Parent is IInvocationOperation or IConditionalAccessOperation
+                && !p.IsInLoop()
+                && body.InThisFunction().Contains(p)
+            );
+}
