@@ -111,16 +111,8 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
     /// <summary>Takes down what the container hands out; false for any other call.</summary>
     private bool IsRegistration(IInvocationOperation call)
     {
-        if (!ConnectionUses.Registers(call.TargetMethod.Name))
-        {
-            return false;
-        }
-
-        _types.UnionWith(call.TargetMethod.TypeArguments.Select(t => t.Name));
-        _types.UnionWith(
-            call.Arguments.Select(a => a.Value.Unwrapped()).OfType<ITypeOfOperation>().Select(t => t.TypeOperand.Name)
-        );
-        return _types.Count > 0;
+        _types.UnionWith(ServiceRegistrations.GetTypeNames(call));
+        return ServiceRegistrations.IsRegistration(call.TargetMethod.Name) && _types.Count > 0;
     }
 
     private bool IsReferenceUsed(ILocalSymbol local, IOperation value) => ValueFlow.FindReads(local, value).Any(IsValueUsed);

@@ -88,10 +88,6 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
     ) =>
         types.SelectMany(type => NameMentions.MentionsOfName(type, tree, cancellationToken)).Where(m => !IsOwn(m, types, models));
 
-    /// <summary>True for methods of the container that take a service: <c>AddSingleton</c>, <c>TryAddKeyedScoped</c>, <c>ServiceDescriptor.Transient</c>.</summary>
-    public static bool Registers(string method) =>
-        Array.Exists(["Singleton", "Scoped", "Transient"], lifetime => method.EndsWith(lifetime, StringComparison.Ordinal));
-
     /// <summary>Names of the types by which the connection can be had; none when only code around it can use it and does not; null when it is used.</summary>
     private IReadOnlyCollection<string>? TypesOf(IOperation operation, INamedTypeSymbol? contextType)
     {
@@ -156,7 +152,10 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
         {
             TypeArgumentListSyntax { Parent: GenericNameSyntax { Identifier.ValueText: var generic } } arguments
                 when DescribesContext(generic, models)
-                    || (Registers(generic) && arguments.Arguments.All(a => types.Contains(TreeNames.NameOf(a)))) => true,
+                    || (
+                        ServiceRegistrations.IsRegistration(generic)
+                        && arguments.Arguments.All(a => types.Contains(TreeNames.NameOf(a)))
+                    ) => true,
             TypeOfExpressionSyntax { Parent: AttributeArgumentSyntax } => true,
             MemberAccessExpressionSyntax { Name.Identifier.ValueText: var method } access
                 when access.Expression == mention && models.ConnectingMethods.Contains(method) => true,

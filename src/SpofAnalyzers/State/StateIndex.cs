@@ -163,21 +163,7 @@ internal sealed class StateIndex
         CancellationToken cancellationToken
     )
     {
-        var registrations = new List<ServiceRegistration>();
-        foreach (var tree in compilation.SyntaxTrees)
-        {
-            foreach (var position in TreeSummary.SummaryOfFile(tree, cancellationToken).Registrations)
-            {
-                if (
-                    ServiceRegistrations.Read(tree.GetRoot(cancellationToken), position, Context, cancellationToken) is
-                    { } registration
-                )
-                {
-                    registrations.Add(registration);
-                }
-            }
-        }
-
+        var registrations = ServiceRegistrations.FindAll(compilation, Context, cancellationToken).ToList();
         var alternatives = registrations
             .Where(r => r.Service is not null)
             .ToLookup(

@@ -14,7 +14,7 @@ internal sealed record ServiceRegistration(
     bool IsConditional
 );
 
-/// <summary>Reads registrations of the generic host's container and of Autofac.</summary>
+/// <summary>Tells facts and rules what is registered in the container of the generic host or in Autofac.</summary>
 internal static class ServiceRegistrations
 {
     /// <summary>Names at which reading starts; the container's scoped and transient forms only show that a service has an alternative.</summary>
@@ -33,6 +33,59 @@ internal static class ServiceRegistrations
         "KeyedSingleton",
         "SingleInstance",
     ];
+
+    private static readonly string[] Lifetimes = ["Singleton", "Scoped", "Transient"];
+
+    /// <summary>The names of the methods that register a singleton.</summary>
+    public static IReadOnlyList<string> SingletonMethods { get; } =
+    ["AddSingleton", "TryAddSingleton", "AddKeyedSingleton", "TryAddKeyedSingleton"];
+
+    /// <summary>Returns true for a method that registers a service, such as <c>TryAddKeyedScoped</c> or <c>ServiceDescriptor.Transient</c>.</summary>
+    public static bool IsRegistration(string method) =>
+        Array.Exists(Lifetimes, lifetime => method.EndsWith(lifetime, StringComparison.Ordinal));
+
+    /// <summary>Returns true if the operation is a call that registers a singleton.</summary>
+    public static bool IsSingleton(IOperation? operation) =>
+        operation is IInvocationOperation call && SingletonMethods.Contains(call.TargetMethod.Name);
+
+    /// <summary>Returns the simple names of the types that a registration names. Returns none for any other call.</summary>
+    public static IEnumerable<string> GetTypeNames(IInvocationOperation call) =>
+        IsRegistration(call.TargetMethod.Name)
+            ? call
+                .TargetMethod.TypeArguments.Concat(
+                    call.Arguments.Select(a => a.Value.Unwrapped()).OfType<ITypeOfOperation>().Select(t => t.TypeOperand)
+                )
+                .Select(t => t.Name)
+            : [];
+
+    /// <summary>Returns the simple names of the classes that are registered for a service, as in <c>AddScoped&lt;IService, Class&gt;</c>. Nothing is bound.</summary>
+    public static IEnumerable<string> FindImplementationNames(
+        string service,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context
+            .Compilation.SyntaxTrees.SelectMany(tree => NameMentions.MentionsOfName(service, tree, cancellationToken))
+            .Select(name =>
+                name.Parent is TypeArgumentListSyntax { Arguments: [var first, var second], Parent: GenericNameSyntax method }
+                && first == name
+                && method.Identifier.ValueText.Contains("Add")
+                    ? TreeNames.NameOf(second)
+                    : null
+            )
+            .OfType<string>();
+
+    /// <summary>Returns the registrations of classes that are declared in source, by file and position.</summary>
+    public static IEnumerable<ServiceRegistration> FindAll(
+        Compilation compilation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        from tree in compilation.SyntaxTrees
+        from position in TreeSummary.SummaryOfFile(tree, cancellationToken).Registrations
+        let registration = Read(tree.GetRoot(cancellationToken), position, context, cancellationToken)
+        where registration is not null
+        select registration;
 
     /// <summary>True when the word of the text is one of the names.</summary>
     public static bool MayBeName(string text, int start, int length)

@@ -90,22 +90,7 @@ internal sealed class Spof3002() : OperationRule(Rule)
                 )
             )
         || client.TypeNames.Any(name =>
-            context.Compilation.SyntaxTrees.Any(tree =>
-                NameMentions
-                    .MentionsOfName(name, tree, cancellationToken)
-                    .Any(m =>
-                        m.Parent
-                            is TypeArgumentListSyntax
-                            {
-                                Arguments: { Count: 2 } arguments,
-                                Parent: GenericNameSyntax { Identifier.ValueText: var method }
-                            }
-                        && method.IndexOf("Add", StringComparison.Ordinal) >= 0
-                        && arguments[0] == m
-                        && TreeNames.NameOf(arguments[1]) is { } implementation
-                        && !client.TypeNames.Contains(implementation)
-                    )
-            )
+            ServiceRegistrations.FindImplementationNames(name, context, cancellationToken).Except(client.TypeNames).Any()
         );
 
     private RuleFinding About(

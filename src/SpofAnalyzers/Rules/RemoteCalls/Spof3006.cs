@@ -124,8 +124,7 @@ internal sealed class Spof3006() : OperationRule(Rule)
             : null;
 
     private static bool IsSingletonRegistration(IInvocationOperation call) =>
-        call.TargetMethod is { Name: "AddSingleton" or "TryAddSingleton" or "AddKeyedSingleton" or "TryAddKeyedSingleton" } method
-        && method.ContainingType.IsInNamespace("Microsoft");
+        ServiceRegistrations.IsSingleton(call) && call.TargetMethod.ContainingType.IsInNamespace("Microsoft");
 
     /// <summary>True when the handler is one whose connections live for ever; a handler that cannot be seen may do anything.</summary>
     private static bool KeepsConnections(IOperation? handler, FactContext context) =>

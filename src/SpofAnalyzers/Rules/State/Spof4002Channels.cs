@@ -90,10 +90,6 @@ internal static class Spof4002Channels
     private static bool IsRegistered(IOperation creation) =>
         new FlowSearch<IOperation>([creation], use =>
             use.Ancestors().OfType<IVariableDeclaratorOperation>().Take(1).SelectMany(v => ValueFlow.FindReads(v.Symbol, use))
-        ).Any(use =>
-            use.Ancestors()
-                .TakeWhile(a => a is not IVariableDeclaratorOperation)
-                .OfType<IInvocationOperation>()
-                .Any(c => c.TargetMethod.Name is "AddSingleton" or "TryAddSingleton" or "AddKeyedSingleton")
-        ) == true;
+        ).Any(use => use.Ancestors().TakeWhile(a => a is not IVariableDeclaratorOperation).Any(ServiceRegistrations.IsSingleton))
+        == true;
 }

@@ -25,9 +25,7 @@ internal sealed class Spof4008() : OperationRule(Rule)
             "AddInMemoryInboxOutbox",
             "UsePersistence",
             "UseInMemoryStorage",
-            "AddSingleton",
-            "TryAddSingleton",
-            "AddKeyedSingleton",
+            .. ServiceRegistrations.SingletonMethods,
         ];
 
     public override IReadOnlyList<string> Creations => ["InMemorySagaRepository"];
@@ -89,7 +87,7 @@ internal sealed class Spof4008() : OperationRule(Rule)
             case "UseInMemoryStorage"
                 when type.ContainingAssembly.Name.StartsWith("DotNetCore.CAP", StringComparison.Ordinal) || IsCap(method):
                 return Library(call, method.Name, "published and received messages", IsStorage, context, cancellationToken);
-            case "AddSingleton" or "TryAddSingleton" or "AddKeyedSingleton":
+            case var _ when ServiceRegistrations.IsSingleton(call):
                 return OwnStore(call, context, cancellationToken);
             default:
                 return null;

@@ -46,10 +46,7 @@ internal static class Spof2008Start
         var argument = lambda.User() is IDelegateCreationOperation made ? made.User() : lambda.User();
         return argument?.Parent switch
         {
-            IInvocationOperation
-            {
-                TargetMethod.Name: "AddSingleton" or "TryAddSingleton" or "AddKeyedSingleton" or "TryAddKeyedSingleton"
-            } => FirstUse,
+            var receiver when ServiceRegistrations.IsSingleton(receiver) => FirstUse,
 
             // The other modes do not keep what the factory throws.
             IObjectCreationOperation
