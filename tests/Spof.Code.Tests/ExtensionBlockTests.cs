@@ -1,4 +1,5 @@
 using Spof.Code.Tests.Harness;
+using Spof.Model;
 
 namespace Spof.Code.Tests;
 
@@ -32,5 +33,36 @@ public sealed class ExtensionBlockTests
 
         Assert.Equal("Payments", Assert.Single(model.Projects[0].Dependencies).Name);
         Assert.StartsWith("Payments uses", model.Findings.Single(f => f.RuleId == "SPOF1001").Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("1.LoadAsync(\"https://rates.acme.com/\")")]
+    [InlineData("Rates.LoadAsync(1, \"https://rates.acme.com/\")")]
+    public async Task The_caller_of_an_extension_member_supplies_its_address_and_handler(string call)
+    {
+        using var repository = new Repository()
+            .With(
+                "Shop.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+            )
+            .With(
+                "Program.cs",
+                $$"""
+                try { await {{call}}; } catch (HttpRequestException) { }
+
+                static class Rates
+                {
+                    extension(int id)
+                    {
+                        public Task LoadAsync(string url) => new HttpClient().GetAsync(url);
+                    }
+                }
+                """
+            );
+
+        var dependency = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies);
+
+        Assert.Equal("rates.acme.com", Assert.Single(dependency.Address.Endpoints).Host);
+        Assert.Equal(Strength.Soft, dependency.Strength);
     }
 }

@@ -23,8 +23,11 @@ internal sealed class SymbolsAcross : IEqualityComparer<ISymbol?>
     public int GetHashCode(ISymbol? obj) =>
         obj is null
             ? 0
-            : (StringComparer.Ordinal.GetHashCode(obj.Name) * 31)
-                + StringComparer.Ordinal.GetHashCode(obj.ContainingType?.Name ?? "");
+            : (StringComparer.Ordinal.GetHashCode(obj.Name) * 31) + StringComparer.Ordinal.GetHashCode(GetOwnerName(obj));
+
+    /// <summary>An extension member of C# 14 has two symbols: one in its block, which has no name, and a static one in the class.</summary>
+    private static string GetOwnerName(ISymbol symbol) =>
+        (symbol.ContainingType is { Name: "" } block ? block.ContainingType : symbol.ContainingType)?.Name ?? "";
 
     private static bool IsSameDeclaration(ISymbol x, ISymbol y)
     {

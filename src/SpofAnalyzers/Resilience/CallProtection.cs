@@ -68,7 +68,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                 case ICatchClauseOperation { Parent: ITryOperation first }:
                     failed.Add(first);
                     break;
-                case ILoopOperation when goesOn:
+                case ILoopOperation loop when goesOn && !VisitsEveryItem(loop):
                     isRetried = true;
                     break;
                 case IForLoopOperation { Condition: not null } counted when counted.Pauses():
@@ -116,6 +116,11 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                 Answer = answer,
             };
     }
+
+    /// <summary>A <c>foreach</c> that a success does not end processes further items. It does not retry.</summary>
+    private static bool VisitsEveryItem(ILoopOperation loop) =>
+        loop is IForEachLoopOperation
+        && !loop.Body.InThisFunction().Any(o => o is IReturnOperation or IBranchOperation { BranchKind: BranchKind.Break });
 
     /// <summary>True when the lambda runs before the statement ends; an endpoint or a registration keeps it for later.</summary>
     private static bool RunsHere(IInvocationOperation executor) =>

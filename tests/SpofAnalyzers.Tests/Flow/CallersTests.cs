@@ -22,6 +22,10 @@ public sealed class CallersTests
     [InlineData("A a = new(), b = new(); a.P = b.P; class A { public int P { get { Sink.Use(0); return 0; } set { } } }", "b.P")]
     [InlineData("A a = new(), b = new(); a.P = b.P; class A { public int P { get => 0; set => Sink.Use(0); } }", "a.P")]
     [InlineData("new A(); new B(); class A { public A() => Sink.Use(0); } class B { }", "new A()")]
+    [InlineData(
+        "I<int> a = new A(); I<string> b = null!; a.M(); b.M(); interface I<T> { void M(); } class A : I<int> { public void M() => Sink.Use(0); }",
+        "a.M()"
+    )]
     public void Known_callers_are_found_by_symbol(string program, string expected)
     {
         var (callers, method) = Compile(program);

@@ -6,8 +6,8 @@ namespace SpofAnalyzers.Flow;
 internal sealed record CallPath(IReadOnlyList<IOperation> Calls, bool IsCutShort)
 {
     /// <summary>
-    /// Returns the paths through all known callers; at least one. A path ends in a lambda, in a constructor, or in a method without
-    /// known callers.
+    /// Returns the paths through all known callers; at least one. A path ends in a lambda, in a constructor, in a method without
+    /// known callers, and in a handler that a generic dispatcher calls.
     /// </summary>
     public static IReadOnlyList<CallPath> FindAll(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -26,13 +26,31 @@ internal sealed record CallPath(IReadOnlyList<IOperation> Calls, bool IsCutShort
         return paths;
 
         IEnumerable<IOperation[]> Extend(IOperation[] path) =>
-            SourceBodies.BodiesInCompilation(context).EnclosingMethod(path[path.Length - 1], cancellationToken)
-                is { MethodKind: not MethodKind.Constructor } method
-                ? Callers
-                    .Get(context)
-                    .FindKnown(method, cancellationToken)
-                    .Except(path)
-                    .Select(IOperation[] (caller) => [.. path, caller])
-                : [];
+            FindCallers(path[path.Length - 1], context, cancellationToken)
+                .Except(path)
+                .Select(IOperation[] (caller) => [.. path, caller]);
     }
+
+    private static IReadOnlyList<IOperation> FindCallers(
+        IOperation site,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            SourceBodies.BodiesInCompilation(context).EnclosingMethod(site, cancellationToken)
+            is not { MethodKind: not MethodKind.Constructor } method
+        )
+        {
+            return [];
+        }
+
+        var callers = Callers.Get(context).FindKnown(method, cancellationToken);
+        return callers.Any(IsGenericDispatch) ? [] : callers;
+    }
+
+    /// <summary>A call through <c>IHandler&lt;T&gt;</c> fits every handler, so the code around it is not known to apply to a particular one.</summary>
+    private static bool IsGenericDispatch(IOperation call) =>
+        call is IInvocationOperation { TargetMethod.ContainingType: { TypeKind: TypeKind.Interface } contract }
+        && contract.TypeArguments.Any(t => t.TypeKind == TypeKind.TypeParameter);
 }

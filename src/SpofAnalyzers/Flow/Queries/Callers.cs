@@ -109,8 +109,7 @@ internal sealed class Callers
             {
                 foreach (var call in BindCalls(target, tree, cancellationToken)[GetKey(target)])
                 {
-                    // A call through "base" runs the base method, not an override.
-                    if (isDirect || call is not IInvocationOperation { IsVirtual: false })
+                    if (isDirect || MayDispatchTo(call, method))
                     {
                         yield return call;
                     }
@@ -118,6 +117,28 @@ internal sealed class Callers
             }
         }
     }
+
+    /// <summary>Returns false for a call through <c>base</c>, and for a call through a generic interface with other type arguments.</summary>
+    private static bool MayDispatchTo(IOperation call, IMethodSymbol method) =>
+        call switch
+        {
+            IInvocationOperation { IsVirtual: false } => false,
+            IInvocationOperation { TargetMethod.ContainingType: { TypeKind: TypeKind.Interface, Arity: > 0 } used } =>
+                method.ContainingType.AllInterfaces.Any(own =>
+                    own.MetadataName == used.MetadataName
+                    && own.TypeArguments.Zip(used.TypeArguments, MayBeCompatible).All(fits => fits)
+                ),
+            _ => true,
+        };
+
+    /// <summary>Type arguments can be variant, so only unrelated classes and structs are incompatible.</summary>
+    private static bool MayBeCompatible(ITypeSymbol first, ITypeSymbol second) =>
+        MayDeriveFrom(first, second) || MayDeriveFrom(second, first);
+
+    private static bool MayDeriveFrom(ITypeSymbol type, ITypeSymbol other) =>
+        other.TypeKind is not (TypeKind.Class or TypeKind.Struct)
+        || type.Name == other.Name
+        || (type.BaseType is { } parent && MayDeriveFrom(parent, other));
 
     private IReadOnlyList<IOperation>? FindAllCalls(IMethodSymbol method, CancellationToken cancellationToken)
     {
