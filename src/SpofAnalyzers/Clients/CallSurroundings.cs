@@ -74,10 +74,10 @@ internal sealed class CallSurroundings(FactContext context, CancellationToken ca
     }
 
     private IReadOnlyList<CallContext> ContextsOfCall(IOperation call, Failure failure) =>
-        [.. CallPath.FindAll(call, context, cancellationToken).Select(path => GetContext(path, failure))];
+        [.. CallerChain.FindAll(call, context, cancellationToken).Select(path => GetContext(path, failure))];
 
     /// <summary>Combines the contexts along a path, from the outermost call inward. Code that was not followed may handle the failure.</summary>
-    private CallContext GetContext(CallPath path, Failure failure)
+    private CallContext GetContext(CallerChain path, Failure failure)
     {
         var outer = path.IsCutShort ? new CallContext(CallOutcome.Unknown, IsPiped: false, [], []) : null;
         IOperation? caller = null;

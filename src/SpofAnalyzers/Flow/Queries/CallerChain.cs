@@ -3,13 +3,17 @@ namespace SpofAnalyzers.Flow;
 /// <summary>One chain of calls that leads to an operation.</summary>
 /// <param name="Calls">The operation, then the call of its method, and so on outward.</param>
 /// <param name="IsCutShort">True if the path has further callers that were not followed.</param>
-internal sealed record CallPath(IReadOnlyList<IOperation> Calls, bool IsCutShort)
+internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutShort)
 {
     /// <summary>
     /// Returns the paths through all known callers; at least one. A path ends in a lambda, in a constructor, in a method without
     /// known callers, and in a handler that a generic dispatcher calls.
     /// </summary>
-    public static IReadOnlyList<CallPath> FindAll(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    public static IReadOnlyList<CallerChain> FindAll(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         var search = new FlowSearch<IOperation[]>(
             [
@@ -17,7 +21,7 @@ internal sealed record CallPath(IReadOnlyList<IOperation> Calls, bool IsCutShort
             ],
             path => path.Length < FlowLimits.MaxDepth ? Extend(path) : []
         );
-        var paths = search.GetEnds().Select(path => new CallPath(path, Extend(path).Any())).ToList();
+        var paths = search.GetEnds().Select(path => new CallerChain(path, Extend(path).Any())).ToList();
         if (search.IsCutShort)
         {
             paths.Add(new([operation], IsCutShort: true));

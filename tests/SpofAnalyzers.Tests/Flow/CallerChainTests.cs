@@ -4,7 +4,7 @@ using SpofAnalyzers.Tests.Http;
 namespace SpofAnalyzers.Tests.Flow;
 
 /// <summary>Code around the callers of a method applies to the remote call inside it.</summary>
-public sealed class CallPathTests
+public sealed class CallerChainTests
 {
     [Theory]
     [InlineData(
