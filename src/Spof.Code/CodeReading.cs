@@ -238,10 +238,22 @@ internal sealed class CodeReading
             };
         }
 
-        var source = ProgramSource.OfParts([program, .. order.ClosureOf(program.File).Select(p => _readings[p.Path])]);
+        if (program.Compilation is null)
+        {
+            return ProgramWork.None;
+        }
+
+        ProjectReading[] parts = [program, .. order.ClosureOf(program.File).Select(p => _readings[p.Path])];
+        var source = ProgramSource.FromParts(parts);
         var steps = _budget.GetCallGraphSteps(source.Trees.Sum(tree => (long)tree.Length), programs);
         return ProgramWorkCache.FindOrFollow(_options.CacheFolder, program.File.Path, source, () =>
-            ProgramEntries.Follow(source, _root.At(program.File.Path), steps, cancellationToken)
+            ProgramEntries.Analyze(
+                source,
+                parts.SelectMany(part => part.Dependencies),
+                _root.At(program.File.Path),
+                steps,
+                cancellationToken
+            )
         );
     }
 
@@ -315,8 +327,9 @@ internal sealed class CodeReading
             ],
             Solutions = [.. discovery.SolutionsOf(reading.File.Path).Select(_root.Relative)],
             Dependencies = reading
-                .Dependencies.RemoveAll(d => reading.Work.SidecarClients.Contains(d.Id))
-                .AddRange(reading.Work.ThroughSidecar),
+                .Dependencies.RemoveAll(d => reading.Work.SupersededDependencies.Contains(d.Id))
+                .AddRange(reading.Work.Dependencies),
+            SupersededDependencies = reading.Work.SupersededDependencies,
             State = reading.State,
             Entries = reading.Work.Entries,
             Messages = reading.Work.Messages,

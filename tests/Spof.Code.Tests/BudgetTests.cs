@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using Spof.Code.Tests.Harness;
 using Spof.Files;
 using Spof.Model;
-using SpofAnalyzers.Entries;
 
 namespace Spof.Code.Tests;
 
@@ -58,18 +57,6 @@ public sealed class BudgetTests
         cache.Delete(recursive: true);
         Assert.Contains(model.Gaps, gap => gap.IsOverLimit);
         Assert.Empty(entries);
-    }
-
-    [Fact]
-    public void Types_that_nest_the_same_names_in_another_order_have_different_hash_codes()
-    {
-        var types = new List<CodeType> { new("int") };
-        for (var level = 0; level < 8; level++)
-        {
-            types = [.. types.SelectMany(type => new CodeType[] { new("Queue", [type]), new("Stack", [type]) })];
-        }
-
-        Assert.InRange(types.Select(type => type.GetHashCode()).Distinct().Count(), 250, 256);
     }
 
     [Theory]

@@ -71,7 +71,14 @@ internal static class ProgramWorkCache
     private static IEnumerable<string> TextsOf(ProgramSource source) =>
         [
             InputFingerprint.ToolVersion(),
-            $"{source.Name} {source.Kind} {source.MayUseDapr} {source.Own.Length}",
+            source.Name,
+            .. source.Compilations.Select(compilation =>
+                $"{compilation.AssemblyName} {compilation.Options.OutputKind} {compilation.SyntaxTrees.Count()}"
+            ),
+            .. source
+                .Compilations.SelectMany(compilation => compilation.References.OfType<PortableExecutableReference>())
+                .Select(reference => reference.FilePath ?? "")
+                .Distinct(),
             .. source.Models.Custom.Select(library => library.Definition),
             .. source.Trees.Select(
                 (tree, i) =>
@@ -86,7 +93,7 @@ internal static class ProgramWorkCache
                     string.Join(' ', d.TypeNames),
                     string.Join(' ', d.Addresses),
                     string.Join(' ', d.Calls),
-                    string.Join(' ', d.Passes.Select(p => $"{p.Tree.FilePath}:{p.Start}")),
+                    string.Join(' ', d.Exceptions),
                 }
             ),
         ];

@@ -1,157 +1,131 @@
+using System.Text.Json;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Code.Mapping;
 using Spof.Text;
-using SpofAnalyzers.Code;
-using SpofAnalyzers.Entries;
+using SpofAnalyzers.EntryPoints;
+using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Entries;
 
-/// <summary>Finds what starts work in the programs of a scan, each with the source of all projects that run in its process.</summary>
+/// <summary>Analyzes the entry points of a program and maps the result to the code model.</summary>
 internal static class ProgramEntries
 {
-    private static readonly string[] Servers =
-    [
-        "WebApplication",
-        "WebHost",
-        "ConfigureWebHost",
-        "ConfigureWebHostDefaults",
-        "WebHostBuilder",
-        "HttpTrigger",
-    ];
-
-    private static readonly EntryKind[] Kinds = [.. Enum.GetNames<EntryForm>().Select(Enum.Parse<EntryKind>)];
-
     /// <param name="source">The source code that the program runs.</param>
+    /// <param name="declared">The dependencies of its projects.</param>
     /// <param name="project">The project file of the program.</param>
     /// <param name="maxSteps">The steps that its call graph may take.</param>
     /// <param name="cancellationToken">Cancels the work.</param>
-    public static ProgramWork Follow(
+    public static ProgramWork Analyze(
         ProgramSource source,
+        IEnumerable<CodeDependency> declared,
         SourcePosition project,
         long maxSteps,
         CancellationToken cancellationToken
     )
     {
-        var (trees, dependencies) = (source.Trees, source.Dependencies);
-        var code = new ProgramCode(trees, dependencies, cancellationToken) { Models = source.Models };
-        var dapr = source.MayUseDapr || DaprCalls.MayAskSidecar(dependencies) ? new DaprCalls(code, source.Name) : null;
-        ImmutableArray<string> sidecarClients = dapr is null ? [] : [.. dependencies.Where(dapr.StandsFor).Select(d => d.Id)];
-        if (dapr is not null)
-        {
-            code = new ProgramCode(
-                trees,
-                [.. dependencies.Where(d => !sidecarClients.Contains(d.Id)), .. dapr.Called],
-                cancellationToken
-            )
-            {
-                Models = source.Models,
-            };
-        }
+        var idPrefix = $"code:{source.Name}/";
+        var table = new DependencyTable(source.Dependencies, source.Models, idPrefix);
+        var graph = new CallGraph(new(source.Compilations, cancellationToken), table, maxSteps);
+        var dapr = new DaprIntrinsics(idPrefix);
+        var subscriptions = new DaprSubscriptions(dapr, graph);
+        graph.Intrinsics.Insert(0, dapr);
+        var results = ProgramAnalysis.Run(graph, subscriptions.Complete);
 
-        // A worker or console program that starts no server answers none of the routes that the projects it references declare.
-        var serves =
-            source.Kind is not (ProjectKind.Worker or ProjectKind.Console)
-            || Servers.Any(name =>
-                trees.Any(t =>
-                    NameMentions
-                        .MentionsOfName(name, t, cancellationToken)
-                        .Any(n => StartsServer(n) && !StartsOtherProgram(n, source))
-                )
-            );
-        var graph = new WorkGraph(code, maxSteps);
-        var facts = EntryFacts.Extract(code, source.Own, graph);
-        ImmutableArray<Gap> gaps =
-            serves
-            && facts.Select(f => f.Entry).FirstOrDefault(DaprCalls.ListsSubscriptions) is { } page
-            && !(dapr ??= new(code, source.Name)).AddSubscriptions(page, [.. facts.Select(f => f.Entry)])
-                ?
-                [
-                    new(
-                        EvidenceMap.ToEvidence(page.At).At,
-                        "Some subscriptions at '/dapr/subscribe' could not be read, so it is unknown which routes receive messages."
-                    ),
-                ]
-                : [];
-        var entries = facts
-            .Select(e => dapr?.Complete(e) ?? e)
-            .Where(e =>
-                e.Entry.Form is not (EntryForm.Route or EntryForm.Health)
-                || source.Own.Contains(e.Entry.At.SyntaxTree)
-                || (serves && !IsTopLevel(e.Entry.At))
-            );
-        var (messages, hops) = (new MessageFacts(code), new SharedHops(facts.Count));
+        var used = results.SelectMany(result => result.Dependencies, (_, need) => need.Dependency).ToHashSet();
+        var added = table.Added.Where(used.Contains).OrderBy(dependency => dependency.Id, StringComparer.Ordinal).ToList();
+        var templates = declared.DistinctBy(dependency => dependency.Id).ToDictionary(dependency => dependency.Id);
+        var superseded = added.Select(dependency => dependency.Template).OfType<RemoteDependency>().Concat(dapr.SidecarClients);
+        var hops = new SharedHops(results.Count);
+        var isTemporary = MessageUses.DeclaresTemporaryQueue(graph);
         return new ProgramWork
         {
-            Gaps = graph.IsCutOff ? gaps.Add(ScanBudget.CreateGap(project, "call graph steps")) : gaps,
-            SidecarClients = sidecarClients,
-            ThroughSidecar = [.. dapr?.Dependencies ?? []],
-            Entries = [.. entries.Select(e => Map(e, hops)).OrderBy(e => e.Kind).ThenBy(e => e.Name, StringComparer.Ordinal)],
-            AsksForQuorumQueues = messages.AsksForQuorumQueues(),
+            Gaps =
+            [
+                .. subscriptions.Gaps,
+                .. graph.IsCutOff ? [ScanBudget.CreateGap(project, "call graph steps")] : Array.Empty<Gap>(),
+            ],
+            Dependencies = [.. dapr.Dependencies, .. added.Select(dependency => Map(dependency, templates, idPrefix))],
+            SupersededDependencies =
+            [
+                .. superseded.Except(used).Select(dependency => dependency.Id).Order(StringComparer.Ordinal),
+            ],
+            Entries =
+            [
+                .. results
+                    .Select(result => Map(result, hops))
+                    .OrderBy(entry => entry.Kind)
+                    .ThenBy(entry => entry.Name, StringComparer.Ordinal),
+            ],
+            AsksForQuorumQueues = MessageUses.RequestsQuorumQueues(graph),
             Messages =
             [
-                .. dapr?.Messages ?? [],
-                .. messages.Find().Select(m => Map(m) with { IsTemporary = !m.IsSent && messages.DeclaresTemporaryQueue() }),
+                .. dapr.Messages,
+                .. MessageUses.Find(graph).Select(message => Map(message) with { IsTemporary = !message.IsSent && isTemporary }),
             ],
         };
     }
 
-    /// <summary><c>builder.WebHost</c> sets up a server that somebody else starts.</summary>
-    private static bool StartsServer(SyntaxNode name) =>
-        name.Parent is ExpressionSyntax or AttributeSyntax
-        && !(
-            name
-                is IdentifierNameSyntax
-                {
-                    Identifier.ValueText: "WebHost",
-                    Parent: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax } access
-                }
-            && access.Name == name
-        );
+    /// <summary>Maps a conjunction of settings; null if it is empty.</summary>
+    public static SettingCondition? Map(IEnumerable<ConditionTerm> terms) =>
+        terms
+            .Reverse()
+            .Aggregate(default(SettingCondition), (rest, term) =>
+                new(term.Variable.Key, [.. term.Values], term.IsOneOf) { And = rest }
+            );
 
-    /// <summary>A program that is referenced does not start.</summary>
-    private static bool StartsOtherProgram(SyntaxNode node, ProgramSource source) =>
-        !source.Own.Contains(node.SyntaxTree)
-        && (IsTopLevel(node) || node.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText == "Program");
+    private static CodeDependency Map(RemoteDependency dependency, Dictionary<string, CodeDependency> templates, string idPrefix)
+    {
+        var address = AddressMap.ToCodeAddress(dependency.Address!, dependency.Server.Text);
+        if (dependency.Template is { } template && templates.TryGetValue(template.Id, out var declared))
+        {
+            return declared with { Id = dependency.Id, Address = address, AlternativeTo = [] };
+        }
 
-    private static bool IsTopLevel(SyntaxNode node) => node.FirstAncestorOrSelf<GlobalStatementSyntax>() is not null;
+        return new()
+        {
+            Id = dependency.Id,
+            Technology = JsonNamingPolicy.CamelCase.ConvertName(dependency.Server.Name),
+            Name = dependency.Id[idPrefix.Length..].Split('@')[0],
+            Address = address,
+            Strength = Strength.Hard,
+            Evidence = EvidenceMap.ToEvidence([dependency.CreatedAt]),
+        };
+    }
 
     private static MessageUse Map(MessageFact message) =>
-        new(message.IsSent, [.. message.Names.Where(n => ShownText.TextToShow(n, true) == n)], EvidenceMap.ToEvidence(message.At))
+        new(
+            message.IsSent,
+            [.. message.Names.Where(name => ShownText.TextToShow(name, true) == name)],
+            EvidenceMap.ToEvidence(message.Location)
+        )
         {
-            IsDeclaredByBus = message.At is BaseTypeSyntax,
+            IsDeclaredByBus = message.Location is not InvocationExpressionSyntax,
             Key = message.Key,
         };
 
-    private static ProgramEntry Map(EntryFact fact, SharedHops hops) =>
+    private static ProgramEntry Map(EntryResult result, SharedHops hops) =>
         new(
-            Kinds[(int)fact.Entry.Form],
-            fact.Entry.Name,
-            [.. fact.Needs.Select(need => Map(need, fact.Entry, hops))],
-            hops.At(fact.Entry.At),
-            [
-                .. fact.IsCutOff
-                    ? [new Unknown("needs", "the program's call graph exceeds the analysis limit")]
-                    : Array.Empty<Unknown>(),
-                .. fact.Entry.Unread is { } reason
-                    ? [new Unknown("needs", reason, hops.At(fact.Entry.At).At)]
-                    : Array.Empty<Unknown>(),
-            ]
-        );
-
-    private static EntryNeed Map(EntryNeedFact need, Entry entry, SharedHops hops) =>
-        new(need.Dependency, LevelOf(need.Need), Access.Both, need.Reason, hops.Along(need.Way))
+            Enum.Parse<EntryKind>(result.Entry.Category.ToString()),
+            result.Entry.Name,
+            [.. result.Dependencies.Select(dependency => Map(dependency, hops))],
+            hops.At(result.Entry.Location),
+            [.. result.UnresolvedCalls.Select(call => new Unknown("needs", call.Reason, hops.At(call.Location).At))]
+        )
         {
-            When = need.When is { } choice ? new SettingCondition(choice.Key, [.. choice.Values], choice.IsOneOf) : null,
-            Route = need.Route,
-            IsOfIntegration = entry.AsksByIntegration.Contains(need.Dependency),
+            When = [.. result.Entry.Condition.GetConjunctions().Select(Map).OfType<SettingCondition>()],
         };
 
-    private static NeedLevel LevelOf(Need need) =>
-        need switch
+    private static EntryNeed Map(EntryDependency dependency, SharedHops hops) =>
+        new(
+            dependency.Dependency.Id,
+            Enum.Parse<NeedLevel>(dependency.Need.ToString()),
+            Access.Both,
+            dependency.Reason,
+            hops.Along(dependency.Path)
+        )
         {
-            Need.Hard => NeedLevel.Hard,
-            Need.Soft => NeedLevel.Soft,
-            Need.Start => NeedLevel.Start,
-            _ => NeedLevel.Unknown,
+            When = Map(dependency.When),
+            Route = dependency.Route,
+            IsOfIntegration = dependency.IsOfIntegration,
         };
 }

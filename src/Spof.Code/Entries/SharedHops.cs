@@ -1,5 +1,4 @@
 using Spof.Code.Mapping;
-using SpofAnalyzers.Entries;
 
 namespace Spof.Code.Entries;
 
@@ -9,8 +8,8 @@ internal sealed class SharedHops(int entries)
 {
     private const int UsualHops = 4;
 
-    private readonly Dictionary<Identity, Evidence> _hops = new(entries * UsualHops);
-    private readonly HashSet<(Identity File, int Line)> _lines = [];
+    private readonly Dictionary<SyntaxNode, Evidence> _hops = new(entries * UsualHops);
+    private readonly HashSet<(SyntaxTree File, int Line)> _lines = [];
     private readonly List<Evidence> _chain = [];
 
     public Evidence At(SyntaxNode place)
@@ -24,7 +23,7 @@ internal sealed class SharedHops(int entries)
     }
 
     /// <summary>One hop for each line that the places stand on.</summary>
-    public ImmutableArray<Evidence> Along(SyntaxNode[] places)
+    public ImmutableArray<Evidence> Along(IEnumerable<SyntaxNode> places)
     {
         _lines.Clear();
         _chain.Clear();

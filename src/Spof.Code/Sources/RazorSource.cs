@@ -16,12 +16,12 @@ internal sealed class RazorSource
     /// <summary>The limit for the generated text, in characters. It is twice the limit for a source file.</summary>
     private const int MaxLength = 16 * 1024 * 1024;
 
-    /// <summary>Empty methods. Their calls record what the markup renders and which events it handles.</summary>
+    /// <summary>Methods without a body. Their calls record what the markup renders and which events it handles.</summary>
     private const string Markers =
-        "private static void RenderComponent<TRendered>() { } private static void UseDefaultLayout<TDefaultLayout>() { } "
-        + "private static void RenderPartial(string name) { } private static void HandleEvent(object handler) { } "
-        + $"private static void HandleEvent(global::System.Action handler) {{ }} private static void HandleEvent(global::System.Func<{Task}> handler) {{ }} "
-        + "private static void HandleEvent(global::System.Action<dynamic> handler) { }";
+        "private static extern void RenderComponent<TRendered>(); private static extern void UseDefaultLayout<TDefaultLayout>(); "
+        + "private static extern void RenderPartial(string name); private static extern void HandleEvent(object handler); "
+        + $"private static extern void HandleEvent(global::System.Action handler); private static extern void HandleEvent(global::System.Func<{Task}> handler); "
+        + "private static extern void HandleEvent(global::System.Action<dynamic> handler);";
 
     private static readonly string[] CommonUsings =
     [

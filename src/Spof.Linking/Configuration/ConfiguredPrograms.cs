@@ -10,9 +10,16 @@ public static class ConfiguredPrograms
         {
             Entries =
             [
-                .. program.Entries.Select(e =>
-                    e.Needs.All(n => n.When is null) ? e : e with { Needs = [.. e.Needs.Select(n => Decide(n, configuration))] }
-                ),
+                .. program
+                    .Entries.Where(e => e.When.IsEmpty || e.When.Any(when => FindObstacle(when, configuration) is not (_, false)))
+                    .Select(e =>
+                        e.Needs.All(n => n.When is null)
+                            ? e
+                            : e with
+                            {
+                                Needs = [.. e.Needs.Select(n => Decide(n, configuration))],
+                            }
+                    ),
             ],
             Messages =
             [
@@ -37,7 +44,10 @@ public static class ConfiguredPrograms
             {
                 Dependencies =
                 [
-                    .. parts.SelectMany(p => p.Dependencies).Select(d => d with { Address = configuration.Choose(d.Address) }),
+                    .. parts
+                        .SelectMany(p => p.Dependencies)
+                        .Where(d => !project.SupersededDependencies.Contains(d.Id))
+                        .Select(d => d with { Address = configuration.Choose(d.Address) }),
                 ],
             },
         ];
@@ -45,15 +55,14 @@ public static class ConfiguredPrograms
 
     private static EntryNeed Decide(EntryNeed need, EffectiveConfiguration configuration)
     {
-        if (need.When is not { } when)
+        if (FindObstacle(need.When, configuration) is not var (when, holds))
         {
-            return need;
+            return need with { When = null };
         }
 
         var setting = configuration.Find(when.Key);
-        return Holds(when, setting) switch
+        return holds switch
         {
-            true => need with { When = null },
             false => need with
             {
                 When = null,
@@ -75,9 +84,36 @@ public static class ConfiguredPrograms
         };
     }
 
-    /// <summary>Null where the value is not known. An empty one is left for somebody else to fill: a key or a password stands in no file.</summary>
-    internal static bool? Holds(SettingCondition when, Setting? setting)
+    /// <summary>Returns the first part of a condition that is false, or else the first that is unknown; null if all parts hold.</summary>
+    private static (SettingCondition Part, bool? Holds)? FindObstacle(
+        SettingCondition? condition,
+        EffectiveConfiguration configuration
+    )
     {
+        (SettingCondition, bool?)? unknown = null;
+        for (var part = condition; part is not null; part = part.And)
+        {
+            var holds = Holds(part, configuration);
+            if (holds == false)
+            {
+                return (part, false);
+            }
+
+            unknown ??= holds is null ? (part, null) : null;
+        }
+
+        return unknown;
+    }
+
+    /// <summary>Null where the value is not known. An empty one is left for somebody else to fill: a key or a password stands in no file.</summary>
+    internal static bool? Holds(SettingCondition when, EffectiveConfiguration configuration)
+    {
+        if (when.Key == EffectiveConfiguration.EnvironmentKey)
+        {
+            return when.Values.Contains(configuration.Environment, StringComparer.OrdinalIgnoreCase) == when.IsOneOf;
+        }
+
+        var setting = configuration.Find(when.Key);
         if (setting is null or { UnknownReason: not null } or { Plain.Length: 0 })
         {
             return null;

@@ -238,13 +238,14 @@ internal static class DeployedFindings
 
     /// <summary>Null where it is not known. A value that is written empty stays so where the whole environment of the container is known.</summary>
     private static bool? Runs(SettingCondition? when, RunningProgram run) =>
-        when is null ? true
-        : run.Configuration.Find(when.Key) is var setting
-        && setting is { Plain.Length: 0, UnknownReason: null }
-        && run.Workload.Unknowns.IsEmpty
-        && when.Values.Contains("") == when.IsOneOf
-            ? true
-        : ConfiguredPrograms.Holds(when, setting);
+        when is null ? true : RunsWith(when, run) & Runs(when.And, run);
+
+    private static bool? RunsWith(SettingCondition when, RunningProgram run)
+    {
+        var staysEmpty =
+            run.Configuration.Find(when.Key) is { Plain.Length: 0, UnknownReason: null } && run.Workload.Unknowns.IsEmpty;
+        return staysEmpty && when.Values.Contains("") == when.IsOneOf ? true : ConfiguredPrograms.Holds(when, run.Configuration);
+    }
 
     private static CodeFinding? OfText(OpenFinding open, OpenConnection connection, string text, Setting setting)
     {

@@ -5,6 +5,9 @@ namespace Spof.Linking;
 /// <summary>The configuration that a project sees in one container: its files, overlaid by environment, overlaid by variables.</summary>
 internal sealed class EffectiveConfiguration
 {
+    /// <summary>The variable that names the environment. Conditions in code refer to the environment by this key.</summary>
+    public const string EnvironmentKey = "ASPNETCORE_ENVIRONMENT";
+
     private readonly Dictionary<string, Setting> _values = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, Setting> _variables = new(StringComparer.OrdinalIgnoreCase);
 
@@ -19,7 +22,7 @@ internal sealed class EffectiveConfiguration
         }
 
         Environment = environment
-            ?? _variables.GetValueOrDefault("ASPNETCORE_ENVIRONMENT")?.Plain
+            ?? _variables.GetValueOrDefault(EnvironmentKey)?.Plain
             ?? _variables.GetValueOrDefault("DOTNET_ENVIRONMENT")?.Plain
             ?? "Production";
         var applied = files

@@ -25,7 +25,12 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         foreach (var project in closure)
         {
             var linked = new List<LinkedDependency>();
-            foreach (var needed in project.Dependencies.Select(needs.Apply).Select(integrations.Apply))
+            foreach (
+                var needed in project
+                    .Dependencies.Where(d => !program.SupersededDependencies.Contains(d.Id))
+                    .Select(needs.Apply)
+                    .Select(integrations.Apply)
+            )
             {
                 var dependency = needed with { Address = configuration.Choose(needed.Address) };
                 var setting = configuration.SettingOf(dependency.Address);

@@ -72,6 +72,12 @@ public sealed record CodeProject
     /// <summary>The dependencies of this project's own code. A deployable project also has those of its references.</summary>
     public ImmutableArray<CodeDependency> Dependencies { get; init; } = [];
 
+    /// <summary>
+    /// The IDs of dependencies of referenced projects that do not apply to this program, because its own
+    /// <see cref="Dependencies"/> describe the same clients with their addresses.
+    /// </summary>
+    public ImmutableArray<string> SupersededDependencies { get; init; } = [];
+
     public ImmutableArray<StateHolder> State { get; init; } = [];
 
     /// <summary>

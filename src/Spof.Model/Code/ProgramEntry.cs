@@ -45,7 +45,11 @@ public sealed record ProgramEntry(
     ImmutableArray<EntryNeed> Needs,
     Evidence? At,
     ImmutableArray<Unknown> Unknowns
-);
+)
+{
+    /// <summary>The program has the entry if one of these conditions holds. The list is empty if no setting decides that.</summary>
+    public ImmutableArray<SettingCondition> When { get; init; } = [];
+}
 
 /// <summary>The effect of an unavailable dependency on one request, message or run, weakest first.</summary>
 public enum NeedLevel
@@ -89,4 +93,8 @@ public sealed record EntryNeed(string Dependency, NeedLevel Level, Access Access
 /// <param name="Key">Configuration key with ':' separators.</param>
 /// <param name="Values">The values, in lower case. An empty string means that the setting is not set.</param>
 /// <param name="IsOneOf">True where it has to be one of the values, false where it must be none of them.</param>
-public sealed record SettingCondition(string Key, ImmutableArray<string> Values, bool IsOneOf);
+public sealed record SettingCondition(string Key, ImmutableArray<string> Values, bool IsOneOf)
+{
+    /// <summary>A further condition that has to hold as well; null if there is none.</summary>
+    public SettingCondition? And { get; init; }
+}

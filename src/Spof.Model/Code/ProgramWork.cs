@@ -12,11 +12,11 @@ public sealed record ProgramWork
 
     public bool AsksForQuorumQueues { get; init; }
 
-    /// <summary>What it asks through its sidecar of Dapr.</summary>
-    public ImmutableArray<CodeDependency> ThroughSidecar { get; init; } = [];
+    /// <summary>The dependencies that only its call graph shows: Dapr components, and clients whose address depends on the caller.</summary>
+    public ImmutableArray<CodeDependency> Dependencies { get; init; } = [];
 
-    /// <summary>Ids of its clients of HTTP for which those stand.</summary>
-    public ImmutableArray<string> SidecarClients { get; init; } = [];
+    /// <inheritdoc cref="CodeProject.SupersededDependencies"/>
+    public ImmutableArray<string> SupersededDependencies { get; init; } = [];
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 }

@@ -69,6 +69,18 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
             Pack(entry.Needs, Pack);
             Pack(entry.At);
             Pack(entry.Unknowns, Pack);
+            Pack(entry.When, Pack);
+        }
+
+        private void Pack(SettingCondition? condition)
+        {
+            Pack(condition?.Key);
+            if (condition is not null)
+            {
+                Pack(condition.Values, Pack);
+                Write(condition.IsOneOf);
+                Pack(condition.And);
+            }
         }
 
         private void Pack(EntryNeed need)
@@ -78,12 +90,7 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
             Write((byte)need.Access);
             Pack(need.Reason);
             Pack(need.Chain, Pack);
-            Pack(need.When?.Key);
-            if (need.When is { } when)
-            {
-                Pack(when.Values, Pack);
-                Write(when.IsOneOf);
-            }
+            Pack(need.When);
 
             Pack(need.Route);
             Write(need.IsOfIntegration);
@@ -153,12 +160,18 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
         }
 
         public ProgramEntry Entry() =>
-            new((EntryKind)ReadByte(), ReadString(), Many(Need), Hop(), Many(() => new Unknown(Name()!, Name()!, Position())));
+            new((EntryKind)ReadByte(), ReadString(), Many(Need), Hop(), Many(() => new Unknown(Name()!, Name()!, Position())))
+            {
+                When = Many(() => ReadCondition()!),
+            };
+
+        private SettingCondition? ReadCondition() =>
+            Name() is { } key ? new(key, Many(() => Name()!), ReadBoolean()) { And = ReadCondition() } : null;
 
         private EntryNeed Need() =>
             new(Name()!, (NeedLevel)ReadByte(), (Access)ReadByte(), Name(), Many(() => Hop()!))
             {
-                When = Name() is { } key ? new(key, Many(() => Name()!), ReadBoolean()) : null,
+                When = ReadCondition(),
                 Route = Name(),
                 IsOfIntegration = ReadBoolean(),
             };

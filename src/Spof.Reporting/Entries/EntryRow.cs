@@ -44,15 +44,15 @@ public sealed record EntryRow(
                 entry.At is { At: var at } ? [at] : []
             ))
             from row in entry
-                .Needs.GroupBy(n => n.Dependency)
-                .Select(g => g.MaxBy(n => n.Level)!)
-                .Select(n => new EntryRow(
+                .Needs.GroupBy(n => dependencies.TryGetValue(n.Dependency, out var d) ? NameOf(d) : n.Dependency)
+                .Select(g => (Name: g.Key, Need: g.MaxBy(n => n.Level)!))
+                .Select(found => new EntryRow(
                     project.AssemblyName,
                     entry.Name,
-                    dependencies.TryGetValue(n.Dependency, out var d) ? NameOf(d) : n.Dependency,
-                    n.Level.ToString().ToLowerInvariant(),
-                    n.Reason,
-                    [.. n.Chain.Select(e => e.At)]
+                    found.Name,
+                    found.Need.Level.ToString().ToLowerInvariant(),
+                    found.Need.Reason,
+                    [.. found.Need.Chain.Select(e => e.At)]
                 ))
                 .Concat(open)
                 .DefaultIfEmpty(new(project.AssemblyName, entry.Name, None, "none", null, entry.At is { At: var at } ? [at] : []))

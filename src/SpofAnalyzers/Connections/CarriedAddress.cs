@@ -129,11 +129,7 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
     {
         var entries = api.Address.Keys.Select(key => Entry(settings.Origin, key));
         var properties = api.Address.Properties.Select(name => settings[name] ?? Changed(settings.Origin, name));
-        return entries
-            .Concat(properties)
-            .OfType<IOperation>()
-            .Select(Follow)
-            .FirstOrDefault(address => address is not null);
+        return entries.Concat(properties).OfType<IOperation>().Select(Follow).FirstOrDefault(address => address is not null);
     }
 
     /// <summary>The property of an options class that is bound to a section of the configuration.</summary>

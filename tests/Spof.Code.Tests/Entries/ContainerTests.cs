@@ -49,10 +49,10 @@ public sealed class ContainerTests
 
     [Theory]
     [InlineData("foreach ((int n, TYPE one) in Find()) MAP;")]
-    [InlineData("_ = from TYPE one in Find() select MAP;")]
+    [InlineData("_ = from TYPE one in new object[args.Length] select MAP;")]
     [InlineData("while (Find(out TYPE one)) MAP;")]
-    [InlineData("_ = Find() switch { TYPE one => MAP };")]
-    [InlineData("if (args.Length > 0) if (Find() is TYPE one) MAP;")]
+    [InlineData("_ = app.Services.GetService(Type.GetType(args[0])) switch { TYPE one => MAP };")]
+    [InlineData("if (args.Length > 0) if (app.Services.GetService(Type.GetType(args[0])) is TYPE one) MAP;")]
     public async Task Each_statement_of_the_file_may_have_its_own_variable(string statement) =>
         Assert.Equal(
             "GET /NpgsqlDataSource: Ships\nGET /string:\nstart-up:",

@@ -32,13 +32,13 @@ public sealed class FailureTests
     [InlineData("catch (PostgresException e) when (e.SqlState == \"23505\") { return s_last; }", "")]
     [InlineData("catch (Exception e) { Console.WriteLine(e); return s_last; }", " (Soft)")]
     [InlineData("catch (Exception) { return false; }", " (Unknown)")]
-    [InlineData("catch (Exception e) { Tell(e); return s_last; } static void Tell(Exception e) { }", " (Unknown)")]
+    [InlineData("catch (Exception e) { Tell(e); return s_last; } static void Tell(Exception e) { }", " (Soft)")]
     [InlineData("catch (Exception e) { return new { Success = false, e.Message }; }", "")]
     [InlineData("catch { return new { Success = false }; }", "")]
     [InlineData("catch { return new { IsFresh = false }; }", " (Soft)")]
     [InlineData("catch { return Results.RedirectToRoute(\"Error\"); }", "")]
     [InlineData("catch { Console.WriteLine(\"Error\"); return 0; }", " (Soft)")]
-    [InlineData("catch { return HttpStatusCode.ServiceUnavailable; }", "")]
+    [InlineData("catch { return System.Net.HttpStatusCode.ServiceUnavailable; }", "")]
     [InlineData("catch { Console.WriteLine(); } return Results.Problem();", "")]
     [InlineData("catch { Console.WriteLine(); } return s_last;", " (Soft)")]
     [InlineData("catch (RedisConnectionException) { return s_last; }", "")]
@@ -76,7 +76,7 @@ public sealed class FailureTests
     [InlineData("try { return await Both(ships, weather); } catch (HttpRequestException) { return 0; }", "Ships, Weather (Soft)")]
     [InlineData(
         "try { return await ships.CountAsync(); } catch { return await weather.NowAsync(); }",
-        "Weather (Unknown), Ships (Soft)"
+        "Ships (Soft), Weather (Soft)"
     )]
     [InlineData(
         "try { return await ships.CountAsync(); } catch (KeyNotFoundException) { return await weather.NowAsync(); }",
@@ -88,7 +88,7 @@ public sealed class FailureTests
     [InlineData("return await Waited(ships);", "Ships (Soft)")]
     [InlineData("return await Safely(() => ships.CountAsync());", "Ships (Soft)")]
     [InlineData("return await Twice(() => ships.CountAsync());", "Ships")]
-    [InlineData("_ = ships.CountAsync(); return 0;", "Ships (Unknown)")]
+    [InlineData("_ = ships.CountAsync(); return 0;", "Ships (Soft)")]
     [InlineData("return await Again(() => ships.CountAsync(), 3);", "Ships")]
     [InlineData("_ = Console.Out.WriteLineAsync(await weather.NowAsync()); return 0;", "Weather")]
     [InlineData("_ = await ships.CountAsync(); return 0;", "Ships")]

@@ -98,8 +98,9 @@ public class GuardTests
             "GET /Docks/List: Ships\nGET /Map:\nGET /name:\nstart-up:",
             await Harbour.NeedsAsync(
                 $"services.AddControllers(o => o.Filters.{added});",
-                """app.MapGet("/name", () => "west");""",
+                """app.MapRazorPages(); app.MapGet("/name", () => "west");""",
                 Logbook + """public class DocksController : Controller { [HttpGet] public string List() => "all"; }""",
+                ("Pages/Map.cshtml", "@page\n@model MapModel"),
                 ("Pages/Map.cshtml.cs", "public class MapModel : PageModel { public void OnGet() { } }")
             )
         );
@@ -190,7 +191,7 @@ public class GuardTests
                 services.AddSignalR(o => o.AddFilter<Static>());
                 services.AddMassTransit(x => x.UsingInMemory((context, bus) => bus.UseConsumeFilter(typeof(Stamp<>), context)));
                 """,
-                """app.MapGet("/name", () => "west");""",
+                """app.MapHub<Radio>("/radio"); app.MapGet("/name", () => "west");""",
                 """
                 public class Radio : Hub { public string Call() => "over"; }
                 public class Static(IConnectionMultiplexer tides) : IHubFilter
@@ -302,7 +303,7 @@ public class GuardTests
                 Crew
                     + $$"""
                     public class RankAttribute(string rank) : AuthorizeAttribute(rank);
-                    public class DocksController : Controller { [HttpGet] {{attribute}} public string List() => "all"; }
+                    public class DocksController : Controller { [HttpGet("Docks/List")] {{attribute}} public string List() => "all"; }
                     """
             ),
             StringComparison.Ordinal

@@ -4,14 +4,15 @@ namespace Spof.Code.Tests.Entries;
 public class HandedFunctionTests
 {
     [Theory]
-    [InlineData("Task.Run(weather.NowAsync)", " Weather")]
-    [InlineData("Task.Run(Local); Task<string> Local() => weather.NowAsync()", " Weather")]
+    [InlineData("await Task.Run(weather.NowAsync)", " Weather")]
+    [InlineData("await Task.Run(Local); Task<string> Local() => weather.NowAsync()", " Weather")]
     [InlineData("Console.WriteLine(nameof(Now))", "")]
-    [InlineData("Result.Success(1).MapAsync(_ => weather.NowAsync())", " Weather")]
-    [InlineData("_now()", " Weather (Unknown)")]
-    [InlineData("_byName[\"now\"]()", " Weather (Unknown)")]
+    [InlineData("await Result.Success(1).MapAsync(_ => weather.NowAsync())", " Weather")]
+    [InlineData("await _now()", " Weather")]
+    [InlineData("await _byName[\"now\"]()", " Weather")]
     [InlineData("Calm += async () => await weather.NowAsync()", " Weather (Unknown)")]
-    [InlineData("Look(weather)", " Weather")]
+    [InlineData("await Look(weather)", " Weather")]
+    [InlineData("Look(weather)", " Weather (Soft)")]
     public async Task A_function_counts_where_it_is_handed_on_or_called(string statement, string needs) =>
         Assert.Equal(
             $"GET /now:{needs}\nstart-up:",
@@ -29,7 +30,7 @@ public class HandedFunctionTests
                         private readonly Func<Task> _now = () => weather.NowAsync();
                         private readonly Dictionary<string, Func<Task>> _byName = new() { ["now"] = () => weather.NowAsync() };
                         public event Action? Calm;
-                        public void Go() { {{statement}}; }
+                        public async Task Go() { {{statement}}; }
                         private Task Now() => weather.NowAsync();
                     }
                     """

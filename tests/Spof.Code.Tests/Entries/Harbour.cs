@@ -54,6 +54,12 @@ internal static class Harbour
         params (string Path, string Text)[] files
     )
     {
+        var declaresControllers = code.Contains("Controller", StringComparison.Ordinal);
+        if (declaresControllers && !routes.Contains("MapController", StringComparison.Ordinal))
+        {
+            routes += """app.MapControllerRoute("default", "{controller}/{action}");""";
+        }
+
         using var repository = new Repository()
             .With("Harbour.csproj", Project)
             .With("Program.cs", $"{Setup}{services}\nvar app = builder.Build();\n{routes}\napp.Run();\n")
@@ -82,5 +88,5 @@ internal static class Harbour
     private static string Condition(SettingCondition? when) =>
         when is null
             ? ""
-            : $" if {when.Key} is {(when.IsOneOf ? "" : "not ")}{string.Join(" or ", when.Values.Select(v => v.Length == 0 ? "unset" : v))}";
+            : $" if {when.Key} is {(when.IsOneOf ? "" : "not ")}{string.Join(" or ", when.Values.Select(v => v.Length == 0 ? "unset" : v))}{Condition(when.And)}";
 }

@@ -38,7 +38,7 @@ public sealed class RouteTests
         Assert.Equal(
             """
             GET /first: Ships
-            GET /reloaded: Ships (Unknown)
+            GET /reloaded: Ships
             GET /shown: Ships
             start-up:
             """,
@@ -305,7 +305,7 @@ public sealed class RouteTests
             GET /Docks/Row: Ships
             GET /Docks/Rules: Weather
             start-up:
-            class Views_Shared__Tide: tides
+            class _Tide: tides
             """,
             await Harbour.NeedsAsync(
                 "",
@@ -326,8 +326,8 @@ public sealed class RouteTests
         );
 
     [Theory]
-    [InlineData("""$"/hook/{settings["Key"] ?? "Zk81xQ93LmPa77vTw2"}" """, "/hook/{…}")]
-    [InlineData("""string.Format("/hook/{0}", "Zk81xQ93LmPa77vTw2")""", "/{…}")]
+    [InlineData("""$"/hook/{settings["Key"] ?? "Zk81xQ93LmPa77vTw2"}" """, "/hook/{Key}")]
+    [InlineData("""string.Format("/hook/{0}", "Zk81xQ93LmPa77vTw2")""", "/hook/***")]
     [InlineData(""" "/hook/Zk81xQ93LmPa77vTw2-{id}" """, "/hook/***{id}")]
     [InlineData(""" "/hook/{key=Zk81xQ93LmPa77vTw2}" """, "/hook/{key}")]
     [InlineData(""" "/hook/{id?}/Zk81xQ93LmPa77vTw2" """, "/hook/{id?}/***")]
@@ -343,7 +343,7 @@ public sealed class RouteTests
     [Fact]
     public async Task A_text_that_holds_itself_many_times_ends() =>
         Assert.StartsWith(
-            "GET /{Path}",
+            "GET /{Texts.Path}",
             await Harbour.NeedsAsync(
                 "",
                 "app.MapGet(Texts.Path, () => 0);",

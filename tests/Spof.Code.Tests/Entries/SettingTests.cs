@@ -99,9 +99,9 @@ public sealed class SettingTests
         );
 
     [Fact]
-    public async Task What_several_settings_decide_is_not_known() =>
+    public async Task Several_settings_decide_together() =>
         Assert.Equal(
-            "GET /ships: Ships (Unknown)\nstart-up:",
+            "GET /ships: Ships if Search:Count is true if Store is sea\nstart-up:",
             await Harbour.NeedsAsync(
                 "if (settings[\"Store\"] == \"sea\") { services.AddScoped<IStore, Sea>(); } else { services.AddScoped<IStore, Land>(); }",
                 "app.MapGet(\"/ships\", async (IStore store) => { if (settings.GetValue<bool>(\"Search:Count\")) { await store.CountAsync(); } });",

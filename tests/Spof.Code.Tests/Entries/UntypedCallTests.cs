@@ -7,7 +7,7 @@ public class UntypedCallTests
         public record Arrival; public record Storm;
         public interface IHandler { Task HandleAsync(Arrival arrival); }
         public class Register(NpgsqlDataSource ships) : IHandler { public Task HandleAsync(Arrival arrival) => ships.CountAsync(); public Task GetAsync() => ships.CountAsync(); }
-        public static class Kept { static readonly MethodInfo Get = typeof(Register).GetMethod("GetAsync")!; public static void Run(object on) => Get.Invoke(on, []); }
+        public static class Kept { static readonly System.Reflection.MethodInfo Get = typeof(Register).GetMethod("GetAsync")!; public static Task Run(object on) => (Task)Get.Invoke(on, []); }
         public class Warn(Weather weather) { public Task HandleAsync(Storm storm) => weather.NowAsync(); private Task HandleAsync(Arrival arrival) => weather.NowAsync(); }
         public class Handlers { public Dictionary<string, IHandler> ByName { get; } = []; public object Last() => null!; }
         """;
@@ -18,13 +18,10 @@ public class UntypedCallTests
         "Ships (Unknown)"
     )]
     [InlineData("await ((dynamic)all.Last()).HandleAsync(new Arrival());", "Ships (Unknown)")]
-    [InlineData(
-        "if (all.ByName.TryGetValue(name, out var handler)) { await handler.HandleAsync(new Arrival()); }",
-        "Ships (Unknown)"
-    )]
+    [InlineData("if (all.ByName.TryGetValue(name, out var handler)) { await handler.HandleAsync(new Arrival()); }", "Ships")]
     [InlineData(
         "foreach (var pair in all.ByName.Values.Zip(all.ByName.Keys)) { await pair.First?.HandleAsync(new Arrival()); }",
-        "Ships (Unknown)"
+        "Ships"
     )]
     [InlineData(
         "dynamic handler = all.Last(), message = all.Last(); await handler.HandleAsync(message);",
@@ -35,11 +32,11 @@ public class UntypedCallTests
         "Ships (Unknown), Weather (Unknown)"
     )]
     [InlineData(
-        "typeof(IHandler).GetMethods().Single(m => m.Name == \"HandleAsync\").Invoke(all.Last(), [null]);",
-        "Ships (Unknown), Weather (Unknown)"
+        "await (Task)typeof(IHandler).GetMethods().Single(m => m.Name == \"HandleAsync\").Invoke(all.Last(), [null]);",
+        "Ships"
     )]
     [InlineData("dynamic handler = all.Last(); await handler.GetAsync();", "Ships (Unknown)")]
-    [InlineData("Kept.Run(all.Last());", "Ships (Unknown)")]
+    [InlineData("await Kept.Run(all.Last());", "Ships")]
     [InlineData("dynamic handler = all.Last(); await handler.HandleAsync(new Arrival(), name);", "")]
     [InlineData("var ofLibrary = c.Features.First(); await ofLibrary.Value.HandleAsync(new Arrival());", "")]
     public async Task A_call_on_an_object_of_an_unknown_class_may_run_each_method_that_fits(string body, string needs) =>

@@ -1,5 +1,6 @@
 using Spof.Model;
-using SpofAnalyzers.Entries;
+using SpofAnalyzers.EntryPoints;
+using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Tests.Entries;
 
@@ -9,7 +10,7 @@ public sealed class WordsTests
     [Fact]
     public void Kinds_of_entries_and_levels_of_needs_agree()
     {
-        Assert.Equal(Enum.GetNames<EntryKind>(), Enum.GetNames<EntryForm>());
+        Assert.Equal(Enum.GetNames<EntryKind>(), Enum.GetNames<EntryCategory>());
         Assert.Equal(Enum.GetNames<NeedLevel>(), Enum.GetNames<Need>());
     }
 }

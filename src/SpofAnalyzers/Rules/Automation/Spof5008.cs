@@ -1,7 +1,8 @@
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Connections;
-using SpofAnalyzers.Entries;
+using SpofAnalyzers.EntryPoints;
 using SpofAnalyzers.Facts;
+using SpofAnalyzers.Flow;
 
 namespace SpofAnalyzers.Rules;
 
@@ -40,8 +41,7 @@ internal sealed class Spof5008() : FactRule(Rule)
     private IEnumerable<RuleFinding> NotesAt(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
         from fact in context.GetOrCreate(c => EntriesByPlace(c, cancellationToken))[node]
         let needs = fact
-            .Needs.OrderByDescending(n => n.Need)
-            .GroupBy(WordsOf, n => $"'{n.Dependency}'")
+            .Dependencies.GroupBy(WordsOf, n => $"'{n.Dependency.Id}'")
             .Select(g => g.Key + " " + MessageText.ListNames(g.Distinct()))
         select Finding(
             NameOf(node),
@@ -50,34 +50,35 @@ internal sealed class Spof5008() : FactRule(Rule)
             string.Join(". It ", needs)
         );
 
-    private static ILookup<SyntaxNode, EntryFact> EntriesByPlace(FactContext context, CancellationToken cancellationToken)
+    private static ILookup<SyntaxNode, EntryResult> EntriesByPlace(FactContext context, CancellationToken cancellationToken)
     {
         SyntaxTree[] trees = [.. context.Compilation.SyntaxTrees];
         var (clients, _) = HttpFacts.Extract(context, trees, cancellationToken);
-        CalledDependency[] dependencies =
+        RemoteDependency[] dependencies =
         [
-            .. clients.Facts.Where(c => !c.IsDevelopmentOnly).Select(c => CalledDependency.FromClient(c.Name, c, c.Calls)),
+            .. clients.Facts.Where(c => !c.IsDevelopmentOnly).Select(c => RemoteDependency.FromClient(c.Name, c, c.Calls)),
             .. ConnectionFacts
                 .Extract(context, trees, cancellationToken)
                 .Facts.Where(c => !c.IsDevelopmentOnly)
                 .Select(c =>
-                    CalledDependency.FromConnection(c.Address.Key ?? c.Name, c) with
+                    RemoteDependency.FromConnection(c.Address.Key ?? c.Name, c) with
                     {
                         Addresses = c.Address.Key is { } key ? [key] : [],
                     }
                 ),
         ];
-        return EntryFacts
-            .Extract(new ProgramCode(trees, dependencies, cancellationToken) { Models = context.Options.Models }, trees)
-            .Where(f => f.Needs.Count > 0 && f.Entry.Form != EntryForm.Startup)
-            .ToLookup(f => f.Entry.At);
+        var graph = new CallGraph(new([context.Compilation], cancellationToken), new(dependencies, context.Options.Models));
+        return ProgramAnalysis
+            .Run(graph)
+            .Where(result => result.Dependencies.Count > 0 && result.Entry.Category != EntryCategory.Startup)
+            .ToLookup(result => result.Entry.Location);
     }
 
-    private static string WordsOf(EntryNeedFact need) =>
+    private static string WordsOf(EntryDependency need) =>
         need switch
         {
-            { Need: Need.Hard, When: null } => "requires",
-            { Need: Need.Hard, When: { } choice } => $"requires (depending on '{choice.Key}')",
+            { Need: Need.Hard, When: [] } => "requires",
+            { Need: Need.Hard, When: [var choice, ..] } => $"requires (depending on '{choice.Variable.Key}')",
             { Need: Need.Soft } => "has a soft dependency on",
             { Need: Need.Start } => "initially needs",
             _ => "may need",

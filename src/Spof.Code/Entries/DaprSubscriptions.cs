@@ -1,0 +1,161 @@
+using Spof.Code.Mapping;
+using SpofAnalyzers.EntryPoints;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.Entries;
+
+/// <summary>Routes that the Dapr sidecar calls. One that subscribes to a topic is a consumer, and requires its component.</summary>
+internal sealed class DaprSubscriptions : IIntrinsic
+{
+    private const string PubSubName = "pubsubname";
+
+    private readonly DaprIntrinsics _dapr;
+    private readonly CallGraph _graph;
+    private readonly List<(Instance Subscription, SyntaxNode At)> _serialized = [];
+
+    public DaprSubscriptions(DaprIntrinsics dapr, CallGraph graph)
+    {
+        _dapr = dapr;
+        _graph = graph;
+        graph.Intrinsics.Insert(0, this);
+    }
+
+    public List<Gap> Gaps { get; } = [];
+
+    /// <summary>Records the subscriptions that a route passes to a serializer.</summary>
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        if (call.Kind == CallKind.Method)
+        {
+            _serialized.AddRange(call.Values.SelectMany(FindSubscriptions).Select(subscription => (subscription, call.Syntax)));
+        }
+
+        return null;
+    }
+
+    /// <summary>Adds what the sidecar calls before each route.</summary>
+    public IEnumerable<Entry> Complete(IReadOnlyList<Entry> entries)
+    {
+        var consumers = entries.Where(entry => entry.Category == EntryCategory.Route && AddDeclaredCalls(entry)).ToHashSet();
+        if (entries.FirstOrDefault(entry => IsRoute(entry, "/dapr/subscribe", "GET")) is { } list)
+        {
+            consumers.UnionWith(AddListedSubscriptions(list, entries));
+        }
+
+        return entries.Select(entry =>
+            consumers.Contains(entry)
+                ? entry with
+                {
+                    Category = EntryCategory.Consumer,
+                    Name = "consume " + entry.Name.Split(' ', 2)[1],
+                }
+                : entry
+        );
+    }
+
+    private static bool IsRoute(Entry entry, string path, string method) =>
+        entry.Name.Split(' ', 2) is [var verb, var own]
+        && (verb == method || verb == "ANY")
+        && own.Equals(path, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Returns a member of an object, whatever the case of its name.</summary>
+    private static Value? FindMember(Instance instance, string name) =>
+        instance
+            .Members.FirstOrDefault(member => member.Key.Split('.')[^1].Equals(name, StringComparison.OrdinalIgnoreCase))
+            .Value;
+
+    private static IEnumerable<Instance> FindSubscriptions(Value value) =>
+        ((value as Instance)?.Elements ?? [])
+            .Select(element => element.Value)
+            .OfType<Instance>()
+            .Where(item => FindMember(item, PubSubName) is not null);
+
+    /// <summary>Returns the paths of a subscription, including those of its routing rules.</summary>
+    private static IEnumerable<Value> GetPaths(Instance subscription)
+    {
+        var routes = FindMember(subscription, "routes") as Instance;
+        var rules = routes is null ? [] : (FindMember(routes, "rules") as Instance)?.Contents.OfType<Instance>() ?? [];
+        return rules
+            .Select(rule => FindMember(rule, "path"))
+            .Append(routes is null ? null : FindMember(routes, "default"))
+            .Append(FindMember(subscription, "route"))
+            .OfType<Value>();
+    }
+
+    /// <summary>Reads <c>[Topic]</c>, <c>WithTopic</c> and <c>[FromState]</c>. Returns true for a subscriber.</summary>
+    private bool AddDeclaredCalls(Entry entry)
+    {
+        foreach (
+            var state in entry
+                .Attributes.Where(attribute => attribute.Is("FromState"))
+                .Select(attribute => attribute.ToCall(_graph))
+        )
+        {
+            _dapr.AddCall(DaprIntrinsics.StateStore, state[0], state.Syntax, entry.Scope with { Location = state.Syntax });
+        }
+
+        var conventions = _graph
+            .Log.Find("WithTopic")
+            .Where(call => entry.Mapping is { } mapping && call.GetChain().Contains(mapping));
+        var topics = entry
+            .Attributes.Where(attribute => attribute.Is("Topic"))
+            .Select(attribute => attribute.ToCall(_graph))
+            .Concat(conventions)
+            .ToList();
+        topics.RemoveAll(topic => topic[0] is not Instance && topic.Arguments.Length < 2);
+        foreach (var topic in topics)
+        {
+            var options = topic[0] as Instance;
+            var component = options is null ? topic.FindArgument("pubsubName", 0) : FindMember(options, PubSubName);
+            Subscribe(
+                entry,
+                component,
+                options is null ? topic.FindArgument("name", 1) : FindMember(options, "Name"),
+                topic.NameSyntax
+            );
+        }
+
+        return topics.Count > 0;
+    }
+
+    private void Subscribe(Entry entry, Value? component, Value? topic, SyntaxNode at)
+    {
+        _dapr.AddCall(Technology.DaprPubSub, component, at, entry.Scope with { Location = at });
+        _dapr.AddMessage(isSent: false, topic, at);
+    }
+
+    /// <summary>Reads the subscriptions that a route returns. That route stands for those whose own route is unknown.</summary>
+    private List<Entry> AddListedSubscriptions(Entry list, IReadOnlyList<Entry> entries)
+    {
+        var subscriptions = FindSubscriptions(list.Result)
+            .Select(subscription => (subscription, list.Location))
+            .Concat(_serialized)
+            .DistinctBy(pair => pair.Item1);
+        var consumers = new List<Entry>();
+        foreach (var (subscription, at) in subscriptions)
+        {
+            foreach (var path in GetPaths(subscription).Select(path => path.AsString).DefaultIfEmpty())
+            {
+                var consumer = entries.FirstOrDefault(entry => path is not null && IsRoute(entry, "/" + path.Trim('/'), "POST"))
+                    ?? list;
+                Subscribe(consumer, FindMember(subscription, PubSubName), FindMember(subscription, "topic"), at);
+                consumers.Add(consumer);
+            }
+        }
+
+        if (consumers.Count == 0)
+        {
+            Subscribe(list, null, null, list.Location);
+            consumers.Add(list);
+        }
+
+        if (consumers.Contains(list))
+        {
+            const string Reason =
+                "Some subscriptions at '/dapr/subscribe' could not be read, so it is unknown which routes receive messages.";
+            Gaps.Add(new(EvidenceMap.ToEvidence(list.Location).At, Reason));
+        }
+
+        return consumers;
+    }
+}

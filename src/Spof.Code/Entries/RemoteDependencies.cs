@@ -1,0 +1,56 @@
+using Spof.Code.Mapping;
+using SpofAnalyzers.Flow;
+
+namespace Spof.Code.Entries;
+
+/// <summary>Joins the dependencies of a project with the types and calls through which code calls them.</summary>
+internal static class RemoteDependencies
+{
+    public static IEnumerable<RemoteDependency> FindIn(ProjectReading reading)
+    {
+        var (assembly, kind) = (reading.File.LogicalName, reading.File.Kind);
+        foreach (var client in reading.Facts.Clients)
+        {
+            foreach (var mapped in ClientMap.ToDependencies(client, assembly, kind))
+            {
+                if (Kept(mapped.Dependency, reading) is { } dependency)
+                {
+                    yield return RemoteDependency.FromClient(dependency.Id, client, mapped.Calls) with
+                    {
+                        Addresses = AddressesOf(dependency),
+                    };
+                }
+            }
+        }
+
+        foreach (var connection in reading.Facts.Connections)
+        {
+            // One that only the start needs stands before the one for all that runs later.
+            foreach (var mapped in ConnectionMap.ToDependencies(connection, assembly, kind).TakeLast(1))
+            {
+                if (Kept(mapped, reading) is { } dependency)
+                {
+                    yield return RemoteDependency.FromConnection(dependency.Id, connection) with
+                    {
+                        Addresses = AddressesOf(dependency),
+                    };
+                }
+            }
+        }
+    }
+
+    private static string[] AddressesOf(CodeDependency dependency) =>
+        [.. new[] { dependency.Address.Key }.Concat(dependency.Address.Endpoints.Select(e => e.Host)).OfType<string>()];
+
+    /// <summary>The same dependency as the project keeps it, where another of that name may have taken its id.</summary>
+    private static CodeDependency? Kept(CodeDependency mapped, ProjectReading reading) =>
+        reading.Dependencies.FirstOrDefault(d => d.Id == mapped.Id && IsSame(d, mapped))
+        ?? reading.Dependencies.FirstOrDefault(d => IsSame(d, mapped));
+
+    private static bool IsSame(CodeDependency a, CodeDependency b) =>
+        a.Name == b.Name
+        && a.Technology == b.Technology
+        && a.Phase == b.Phase
+        && a.Address.Key == b.Address.Key
+        && a.Evidence.FirstOrDefault()?.At == b.Evidence.FirstOrDefault()?.At;
+}

@@ -1,0 +1,152 @@
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>Calls application code the way a framework does: it creates the class and injects services into the method.</summary>
+internal static class Handlers
+{
+    /// <summary>Returns the declaration of a symbol.</summary>
+    public static SyntaxNode GetSyntax(this ISymbol symbol) => symbol.DeclaringSyntaxReferences[0].GetSyntax();
+
+    /// <summary>Returns the attributes of a class and of its base classes that are declared in source.</summary>
+    public static IEnumerable<AttributeData> GetAttributes(this ClosedType type) =>
+        type
+            .Supertypes.Where(owner => owner is { IsSource: true, IsInterface: false })
+            .SelectMany(owner => owner.Symbol.GetAttributes())
+            .Where(IsInSource);
+
+    /// <summary>Returns the attributes of a method, of the methods that it overrides and of its parameters.</summary>
+    public static IEnumerable<AttributeData> GetAllAttributes(this IMethodSymbol method) =>
+        GetOverrideChain(method)
+            .SelectMany(link => link.GetAttributes())
+            .Concat(method.Parameters.SelectMany(p => p.GetAttributes()))
+            .Where(IsInSource);
+
+    public static IEnumerable<IMethodSymbol> GetOverrideChain(IMethodSymbol method)
+    {
+        for (var link = method; link is not null; link = link.OverriddenMethod)
+        {
+            yield return link;
+        }
+    }
+
+    /// <summary>Returns the public instance methods that a class declares or inherits from source.</summary>
+    public static IEnumerable<ClosedMethod> GetPublicMethods(ClosedType type) =>
+        MemberLookup
+            .GetMethods(type)
+            .Where(candidate =>
+                candidate.Method
+                    is {
+                        MethodKind: MethodKind.Ordinary,
+                        DeclaredAccessibility: Accessibility.Public,
+                        IsStatic: false,
+                        IsAbstract: false,
+                        IsImplicitlyDeclared: false
+                    }
+            );
+
+    /// <summary>Creates an object whose properties the framework can set.</summary>
+    public static Value Create(ClosedType type, CallScope scope, bool isWorker = false)
+    {
+        var value = type.IsConcrete ? scope.Graph.Services.Activate(type, scope) : scope.Graph.Services.Resolve(type, scope);
+        if (value is Instance instance)
+        {
+            instance.HasEscaped = true;
+            instance.IsWorker |= isWorker;
+        }
+
+        return value;
+    }
+
+    /// <summary>Calls a method with injected parameters.</summary>
+    public static void Call(Value receiver, ClosedMethod method, CallScope scope) =>
+        EnumerateResult(scope.CallMethod(receiver, method, (parameter, type) => Inject(parameter, type, scope)), scope);
+
+    /// <summary>Calls the methods of an object that have one of some names, with injected parameters.</summary>
+    public static void Call(Value receiver, CallScope scope, params IEnumerable<string> names)
+    {
+        foreach (var name in names)
+        {
+            scope.CallByName(receiver, name, (parameter, type) => Inject(parameter, type, scope));
+        }
+    }
+
+    /// <summary>Invokes a delegate with injected parameters.</summary>
+    public static void Invoke(Value handler, CallScope scope) => scope.ForEach(handler, (option, inner) =>
+        {
+            if (option is Function function)
+            {
+                var bindings = (function as Closure)?.Types;
+                var parameters = function is MethodGroup { Call: { Receiver: not null, Method.IsExtensionMethod: true } }
+                    ? function.Method.Parameters.Skip(1)
+                    : function.Method.Parameters;
+                EnumerateResult(
+                    inner.Invoke(
+                        function,
+                        [.. parameters.Select(parameter => Inject(parameter, scope.Types.Close(parameter.Type, bindings), inner))]
+                    ),
+                    inner
+                );
+            }
+
+            return Value.Unknown;
+        });
+
+    /// <summary>Evaluates a step that many entry points share, such as middleware, in a node of its own.</summary>
+    public static CallNode CreateStep(CallGraph graph, SyntaxNode location, Action<CallScope> run, bool isFilter = true)
+    {
+        var scope = graph.CreateScope(location) with { IsFilter = isFilter };
+        run(scope);
+        return scope.Node;
+    }
+
+    private static bool IsInSource(AttributeData attribute) => attribute.ApplicationSyntaxReference is not null;
+
+    private static Value Inject(IParameterSymbol parameter, ClosedType? type, CallScope scope)
+    {
+        if (type is null or { IsScalar: true } or { IsParameter: true })
+        {
+            return Value.Unknown;
+        }
+
+        var services = scope.Graph.Services;
+        if (type.Symbol.TypeKind == TypeKind.Delegate && !services.IsRegistered(type))
+        {
+            return Value.NextStep;
+        }
+
+        if (
+            type.IsSource
+            && MemberLookup.FindByName(type, "BindAsync").FirstOrDefault(binder => binder.Method.IsStatic) is { } bind
+        )
+        {
+            scope.CallMethod(Value.Unknown, bind);
+        }
+
+        var key = ServiceResolver.GetKey(parameter, scope.Graph);
+        var isService =
+            key is not null
+            || services.IsRegistered(type)
+            || parameter.GetAttributes().Any(attribute => attribute.Is("FromServices"))
+            || (type.IsSource && type.IsInterface)
+            || (type.IsMissing && type.Name is ['I', >= 'A' and <= 'Z', ..])
+            || (type is { IsSystem: true, Arguments: [var element] } && services.IsRegistered(element));
+        return isService ? services.Resolve(type, scope with { IsFilter = false }, key) : Value.Unknown;
+    }
+
+    /// <summary>The serializer runs a query that a handler returns.</summary>
+    private static void EnumerateResult(Value result, CallScope scope) => scope.ForEach(result, static (option, inner) =>
+        {
+            if (
+                option is Instance { Connection: { } connection, Type: { } type }
+                && type.Supertypes.Any(s => s.Name is "IEnumerable" or "IAsyncEnumerable")
+            )
+            {
+                inner.AddRemoteCall(new(connection, inner.Location));
+            }
+
+            inner.Node.Result = inner.Node.Result.IsUnknown ? option : inner.Node.Result;
+
+            return option;
+        });
+}

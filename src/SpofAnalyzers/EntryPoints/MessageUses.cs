@@ -1,0 +1,105 @@
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>A place where a program sends messages through a broker, or receives them.</summary>
+/// <param name="IsSent">True if it sends them.</param>
+/// <param name="Names">The queue, topic or message type, and the exchanges that the queue is bound to; empty if they are unknown.</param>
+/// <param name="Location">The call, or the base type of a consumer.</param>
+internal sealed record MessageFact(bool IsSent, IReadOnlyList<string> Names, SyntaxNode Location)
+{
+    /// <summary>The setting that holds the name; null if there is none.</summary>
+    public string? Key { get; init; }
+}
+
+/// <summary>Finds the queues, topics and message types that an evaluated program names.</summary>
+internal static class MessageUses
+{
+    private const string QueueDeclare = nameof(QueueDeclare);
+    private const string QueueBind = nameof(QueueBind);
+
+    /// <summary>Returns the names of the methods whose calls have to be logged.</summary>
+    public static IEnumerable<string> GetMethodNames(LibraryModels models) =>
+        models
+            .Libraries.SelectMany(library => library.Messages, (_, call) => call.Method)
+            .Concat([QueueDeclare, QueueBind])
+            .SelectMany(WithAsync);
+
+    public static IEnumerable<MessageFact> Find(CallGraph graph) =>
+        HasBroker(graph) ? FindCalls(graph).Concat(FindConsumers(graph)) : [];
+
+    /// <summary>Returns true if a name or a string in the program requests replicated queues.</summary>
+    public static bool RequestsQuorumQueues(CallGraph graph)
+    {
+        var cancellationToken = graph.Program.CancellationToken;
+        string[] words = [.. graph.Dependencies.Models.Libraries.SelectMany(library => library.QuorumWords)];
+        return HasBroker(graph)
+            && graph
+                .Program.Trees.Where(tree => words.Any(TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention))
+                .Any(tree => tree.GetRoot(cancellationToken).DescendantTokens().Any(token => words.Contains(token.ValueText)));
+    }
+
+    /// <summary>Returns true if the program declares a RabbitMQ queue that ends with its consumer, which is the default.</summary>
+    public static bool DeclaresTemporaryQueue(CallGraph graph) =>
+        graph
+            .Log.Find(WithAsync(QueueDeclare))
+            .Any(call => call.FindArgument("exclusive", 2) != Value.False || call.FindArgument("autoDelete", 3) != Value.False);
+
+    private static bool HasBroker(CallGraph graph) => graph.Dependencies.Declared.Any(dependency => dependency.IsBroker);
+
+    private static string[] WithAsync(string method) => [method, method + "Async"];
+
+    private static IEnumerable<MessageFact> FindCalls(CallGraph graph)
+    {
+        var models = graph.Dependencies.Models;
+        var facts =
+            from model in models.Libraries.SelectMany(library => library.Messages)
+            from call in graph.Log.Find(WithAsync(model.Method))
+            where !models.Mediators.Any(mediator => call.ReceiverType is { } type && mediator.Dispatchers.Any(type.HasName))
+            select Describe(call, model, graph);
+        return facts.GroupBy(fact => (fact.Location, fact.Key, string.Join("\n", fact.Names))).Select(group => group.First());
+    }
+
+    private static MessageFact Describe(Call call, MessageCall model, CallGraph graph)
+    {
+        var destination = model
+            .Parameters.Select(
+                (parameter, position) => TextIntrinsics.RemoveDefaults(call.FindArgument(parameter, position) ?? Value.Unknown)
+            )
+            .FirstOrDefault(value => value.AsString != "");
+        var messageType = call.TypeArguments.FirstOrDefault()
+            ?? (call[0] as Instance)?.Type
+            ?? call.Arguments.FirstOrDefault()?.Type;
+        var name = destination?.AsString
+            ?? (messageType is { IsSource: true } or { IsMissing: true } && destination is not Setting ? messageType.Name : null);
+        if (name is null)
+        {
+            return new(model.IsSent, [], call.Syntax) { Key = (destination as Setting)?.Key };
+        }
+
+        return new(model.IsSent, model.IsSent ? [name] : [name, .. GetExchanges(name, graph)], call.Syntax);
+    }
+
+    private static IEnumerable<string> GetExchanges(string queue, CallGraph graph) =>
+        graph
+            .Log.Find(WithAsync(QueueBind))
+            .Where(call => call.FindArgument("queue", 0)?.AsString == queue)
+            .Select(call => call.FindArgument("exchange", 1)?.AsString)
+            .OfType<string>()
+            .Distinct();
+
+    private static IEnumerable<MessageFact> FindConsumers(CallGraph graph) =>
+        from name in graph
+            .Dependencies.Models.EntryPoints.Where(model => model is { Kind: EntryPointKind.Consumer, BaseType: not null })
+            .Select(model => MemberGroup.RemoveQualifier(model.BaseType!))
+            .Distinct()
+        from type in graph.Types.GetClassesBelowLibrary(name)
+        from contract in type.Supertypes
+        where contract.Name == name && contract.Arguments.Length == 1
+        let declaration = (TypeDeclarationSyntax)type.Symbol.GetSyntax()
+        select new MessageFact(
+            IsSent: false,
+            [contract.Arguments[0].Name],
+            declaration.BaseList?.Types.First() ?? (SyntaxNode)declaration
+        );
+}

@@ -1,0 +1,167 @@
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>Evaluates the code that configures the host: <c>Main</c>, startup classes, and modules that a framework calls.</summary>
+internal sealed class Startup : IIntrinsic
+{
+    private static readonly string[] StartupMethods = ["ConfigureServices", "ConfigureContainer", "Configure"];
+
+    /// <summary>A method that takes one of these configures the host.</summary>
+    private static readonly HashSet<string> Builders =
+    [
+        "IServiceCollection",
+        "IApplicationBuilder",
+        "IEndpointRouteBuilder",
+        "IWebHostBuilder",
+        "IHostBuilder",
+        "IHostApplicationBuilder",
+        "WebApplication",
+        "WebApplicationBuilder",
+        "RouteGroupBuilder",
+        "ContainerBuilder",
+        "IFunctionsHostBuilder",
+        "ServiceConfigurationContext",
+        "ApplicationInitializationContext",
+    ];
+
+    /// <summary>Fills the log and the container of a call graph. Returns the startup entry point; null for a library.</summary>
+    public static Entry? Evaluate(CallGraph graph)
+    {
+        graph.Intrinsics.Insert(0, new Startup());
+        var main = graph.Program.Compilations[0].GetEntryPoint(graph.Program.CancellationToken);
+        var body = main is null ? null : graph.Program.GetBody(main);
+        var location = (body?.Syntax as CompilationUnitSyntax)?.Members.FirstOrDefault(member => member is GlobalStatementSyntax)
+            ?? body?.Syntax;
+        var scope = location is null ? null : graph.CreateScope(location) with { StartupCondition = Condition.True };
+        if (scope is not null)
+        {
+            graph.CreateObjects(areSingletons: true, () =>
+                graph.Enter(new(body!, Value.Unknown, null, ValueList<Value>.Empty), scope).Result
+            );
+        }
+
+        EvaluateModules(graph, scope);
+        graph.RunDeferred();
+        graph.HostCondition = graph.HostCondition.IsFalse ? Condition.True : graph.HostCondition;
+        graph.Services.Assume(graph.HostCondition);
+        return scope is null ? null : new(EntryCategory.Startup, "start-up", scope);
+    }
+
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        if (!scope.IsStartup || call.Kind != CallKind.Method)
+        {
+            return null;
+        }
+
+        if (LibraryCalls.StartsHost(call))
+        {
+            scope.Graph.HostCondition = scope.Graph.HostCondition.Or(scope.FullCondition);
+            scope.Node.StartsHost = true;
+            return Value.Unknown;
+        }
+
+        if (call is { Name: "Run", Callback: not null, ReceiverType.Name: "WebApplication" or "IApplicationBuilder" })
+        {
+            return Value.Unknown;
+        }
+
+        if (call.Name == "UseStartup")
+        {
+            var inner = scope.AsCallback();
+            var startup = call.Callback is { } factory ? inner.Invoke(factory) : CreateStartup(call, inner);
+            Array.ForEach(StartupMethods, name =>
+                inner.CallByName(startup, name, (_, type) => CreateArgument(type, call, inner))
+            );
+            return call.Receiver;
+        }
+
+        if (call is { Name: "SetAction" or "SetHandler", Callback: { } command })
+        {
+            // One command of a command-line parser runs. Only the one that starts the host is the startup.
+            var variable = new ConditionVariable(VariableKind.Choice, "command", "it depends on the command-line arguments");
+            scope
+                .When(Condition.Test(variable, $"{call.Syntax.SyntaxTree.FilePath}:{call.Syntax.SpanStart}"))
+                .AsCallback()
+                .Invoke(command);
+            return Value.Unknown;
+        }
+
+        return null;
+    }
+
+    private static Value CreateStartup(Call call, CallScope scope) =>
+        call.GetNamedTypes().FirstOrDefault() is { } type ? scope.Graph.Services.Construct(type, [], scope) : Value.Unknown;
+
+    private static Value CreateArgument(ClosedType? type, Call origin, CallScope scope) =>
+        type is not null && Builders.Contains(type.Name)
+            ? LibraryCalls.CreateResult(origin with { Name = type.Name }, type, scope)
+            : Value.Unknown;
+
+    /// <summary>Evaluates the configuration methods that a framework or reflection can call, although no evaluated code does.</summary>
+    private static void EvaluateModules(CallGraph graph, CallScope? main)
+    {
+        var hasHost = !graph.HostCondition.IsFalse;
+        var modules =
+            from type in graph.Types.SourceTypes
+            where !type.IsInterface
+            from method in type.Symbol.GetMembers().OfType<IMethodSymbol>()
+            where
+                method
+                    is {
+                        MethodKind: MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation,
+                        IsAbstract: false,
+                        Parameters.IsEmpty: false
+                    }
+            where method.Parameters.Any(parameter => Builders.Contains(parameter.Type.Name))
+            where main is null || IsCalledByFramework(method, type, hasHost, graph)
+            orderby method.Parameters.Any(parameter =>
+                parameter.Type.Name is "IServiceCollection" or "ContainerBuilder"
+            ) descending
+            select new ClosedMethod(method, type);
+        foreach (var module in modules.ToList())
+        {
+            if (graph.Program.GetBody(module.Method) is { } body && !graph.HasReached(body))
+            {
+                var scope = (main ?? graph.CreateScope(body.Syntax)) with
+                {
+                    StartupCondition = Condition.True,
+                    Location = body.Syntax,
+                    Mode = CallMode.Callback,
+                };
+                var receiver = module.Owner.IsConcrete
+                    ? graph.Services.Activate(module.Owner, scope)
+                    : graph.Types.GetPlaceholder(module.Owner, isExact: false);
+                var origin = new Call(CallKind.Method, module.Method.Name, body.Syntax);
+                scope.CallMethod(receiver, module, (_, type) => CreateArgument(type, origin, scope));
+            }
+        }
+    }
+
+    private static bool IsCalledByFramework(IMethodSymbol method, ClosedType type, bool hasHost, CallGraph graph)
+    {
+        if (
+            type.Name.EndsWith(nameof(Startup), StringComparison.Ordinal)
+            && !type.Supertypes.Any(supertype => supertype.IsInterface)
+            && !method.IsOverride
+        )
+        {
+            var isOwn = SymbolEqualityComparer.Default.Equals(
+                type.Symbol.ContainingAssembly,
+                graph.Program.Compilations[0].Assembly
+            );
+            return isOwn
+                && StartupMethods.Contains(method.Name)
+                && graph.Log.Find("UseStartup").Count == 0
+                && !(hasHost && method.IsStatic);
+        }
+
+        var implements = type
+            .Supertypes.Skip(1)
+            .Any(contract => contract.IsMissing || (contract.IsInterface && !contract.Symbol.GetMembers(method.Name).IsEmpty));
+        return method.IsOverride
+            || method.MethodKind == MethodKind.ExplicitInterfaceImplementation
+            || (method.DeclaredAccessibility == Accessibility.Public && implements);
+    }
+}

@@ -1,0 +1,111 @@
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>
+/// Classes that no entry point reaches, but that a framework without a model can run, such as GraphQL resolvers. Each is an entry
+/// point of its own, so that its dependencies are not lost.
+/// </summary>
+internal static class UnreachedClasses
+{
+    /// <summary>Base types of code that serves no request, or that is an entry point only if the startup code adds it.</summary>
+    private static readonly HashSet<string> Excluded =
+    [
+        "Migration",
+        "ModelSnapshot",
+        "IDesignTimeDbContextFactory",
+        "Exception",
+        "Attribute",
+        "IHealthCheck",
+        "ICommand",
+        "Command",
+        "IHostedService",
+        "BackgroundService",
+        "IMiddleware",
+        "ControllerBase",
+        "PageModel",
+        "Hub",
+        "DbContext",
+        "DelegatingHandler",
+    ];
+
+    public static List<Entry> Find(CallGraph graph)
+    {
+        var named = graph
+            .Log.StartupCalls.Where(IsHandOver)
+            .SelectMany(call => call.TypeArguments)
+            .Select(type => type.Definition)
+            .ToImmutableHashSet();
+        var handlers = graph
+            .Dependencies.Models.Mediators.SelectMany(mediator =>
+                mediator.Handlers.Concat(mediator.NotificationHandlers).Concat(mediator.Behaviors)
+            )
+            .ToList();
+        var candidates = graph.Types.SourceTypes.Where(type =>
+            type.IsConcrete
+            && !graph.ReachedTypes.Contains(type.Definition)
+            && (named.Contains(type.Definition) || IsDiscoverable(type, graph))
+            && !type.Supertypes.Any(supertype =>
+                !supertype.IsSource && (Excluded.Contains(supertype.Name) || handlers.Exists(supertype.HasName))
+            )
+            && MayUseServices(type, graph)
+        );
+        return [.. candidates.ToList().Select(type => Create(type, graph))];
+    }
+
+    private static bool IsHandOver(Call call) =>
+        call.Kind == CallKind.Method
+        && LibraryCalls.IsSetupName(call.Name)
+        && !ServiceIntrinsics.RegistrationNames.Contains(call.Name)
+        && !call.Name.StartsWith("Register", StringComparison.Ordinal)
+        && call.Name is not (HttpClients.AddHttpClient or "UseMiddleware" or "UseStartup" or "Decorate");
+
+    /// <summary>A framework recognizes its classes by a base type or an attribute. Of a referenced library, a program can use a part.</summary>
+    private static bool IsDiscoverable(ClosedType type, CallGraph graph) =>
+        SymbolEqualityComparer.Default.Equals(type.Symbol.ContainingAssembly, graph.Program.Compilations[0].Assembly)
+        && (
+            type.Supertypes.Any(supertype => !supertype.IsSource && !supertype.IsSystem)
+            || RazorViews.IsView(type)
+            || type.GetAttributes()
+                .Any(attribute => graph.Types.Close(attribute.AttributeClass, null) is { IsSource: false, IsSystem: false })
+        );
+
+    /// <summary>Avoids binding the many classes, such as mappings, that cannot obtain a client.</summary>
+    private static bool MayUseServices(ClosedType type, CallGraph graph) =>
+        type
+            .Symbol.GetMembers()
+            .Any(member =>
+                member switch
+                {
+                    IMethodSymbol { MethodKind: MethodKind.Constructor, IsImplicitlyDeclared: false } constructor =>
+                        constructor.Parameters.Any(IsObject),
+                    IMethodSymbol method => method.IsAsync
+                        || method.Parameters.Any(p =>
+                            graph.Types.Close(p.Type, null) is { } used && graph.Services.CanInfer(used)
+                        ),
+                    _ => member.GetAttributes().Any(attribute => attribute.Is("Inject")),
+                }
+            );
+
+    private static bool IsObject(IParameterSymbol parameter) =>
+        parameter.Type is { IsValueType: false, SpecialType: SpecialType.None };
+
+    private static Entry Create(ClosedType type, CallGraph graph)
+    {
+        var scope = graph.CreateScope(type.Symbol.GetSyntax());
+        var instance = Handlers.Create(type, scope);
+        foreach (
+            var method in MemberLookup
+                .GetMethods(type)
+                .Where(candidate =>
+                    candidate.Method.MethodKind is MethodKind.Ordinary or MethodKind.ExplicitInterfaceImplementation
+                )
+        )
+        {
+            Handlers.Call(instance, method, scope);
+        }
+
+        var name = RazorViews.IsView(type) ? Path.GetFileNameWithoutExtension(scope.Location.SyntaxTree.FilePath) : type.Name;
+        return new(EntryCategory.Other, "class " + name, scope);
+    }
+}

@@ -1,0 +1,85 @@
+using System.Text.RegularExpressions;
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>The values that select an action.</summary>
+internal sealed record RouteValues(string? Area, string Controller, string Action)
+{
+    public static string[] Keys { get; } = ["area", "controller", "action"];
+
+    public string? Find(string key) =>
+        key.ToLowerInvariant() switch
+        {
+            "area" => Area,
+            "controller" => Controller,
+            _ => Action,
+        };
+}
+
+/// <summary>The patterns by which actions without a route attribute are reached.</summary>
+internal sealed class ConventionalRoutes(WebApplicationModel web)
+{
+    private const string DefaultPattern = "{controller=Home}/{action=Index}/{id?}";
+
+    private static readonly Regex Parameter = new(@"\{(area|controller|action)\b[^{}]*\}", RegexOptions.IgnoreCase);
+
+    private readonly IReadOnlyList<Call?> _mappings =
+        web.Graph.Log.Find("MapControllers", "UseMvc").Count > 0
+            ? [.. web.Graph.Log.Find(MappingNames)]
+            : web.GetMappings(MappingNames);
+
+    public static string[] MappingNames { get; } =
+    [
+        "MapControllerRoute",
+        "MapDefaultControllerRoute",
+        "MapAreaControllerRoute",
+        "MapRoute",
+        "MapAreaRoute",
+        "UseMvcWithDefaultRoute",
+    ];
+
+    /// <summary>Returns the path of an action for each pattern that can select it.</summary>
+    public IEnumerable<(string Path, Call? Mapping)> GetPaths(RouteValues values)
+    {
+        foreach (var mapping in _mappings)
+        {
+            var pattern = GetPattern(mapping, values);
+            var parameters = Parameter
+                .Matches(pattern)
+                .Cast<Match>()
+                .Select(match => match.Groups[1].Value.ToLowerInvariant())
+                .ToList();
+            var selects = RouteValues.Keys.All(key =>
+                parameters.Contains(key)
+                    ? values.Find(key) is not null
+                    : string.Equals(GetDefault(mapping, key), values.Find(key), StringComparison.OrdinalIgnoreCase)
+            );
+            if (selects && (GetArea(mapping) is not { } area || area.Equals(values.Area, StringComparison.OrdinalIgnoreCase)))
+            {
+                yield return (Parameter.Replace(pattern, match => values.Find(match.Groups[1].Value)!), mapping);
+            }
+        }
+    }
+
+    private static bool HasArea(Call? mapping) => mapping?.Name is "MapAreaControllerRoute" or "MapAreaRoute";
+
+    private static string? GetArea(Call? mapping) => HasArea(mapping) ? mapping![1].AsString : null;
+
+    private static string GetPattern(Call? mapping, RouteValues values) =>
+        mapping switch
+        {
+            null when values.Area is not null => "{area}/" + DefaultPattern,
+            null or { Arguments.IsEmpty: true } => DefaultPattern,
+            _ => WebApplicationModel.GetTemplate(mapping, HasArea(mapping) ? 2 : 1).TrimStart('~'),
+        };
+
+    private static string? GetDefault(Call? mapping, string key)
+    {
+        var defaults = mapping?.FindArgument("defaults", HasArea(mapping) ? 3 : 2) as Instance;
+        var value = defaults
+            ?.Members.FirstOrDefault(member => member.Key.Equals(key, StringComparison.OrdinalIgnoreCase))
+            .Value?.AsString;
+        return value is { Length: > 0 } || key != "area" ? value : GetArea(mapping);
+    }
+}

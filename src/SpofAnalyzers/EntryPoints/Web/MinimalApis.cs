@@ -1,0 +1,136 @@
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>Routes that startup code maps one by one, forwarded routes, and the ends of the pipeline and of its branches.</summary>
+internal static class MinimalApis
+{
+    private const string AnyPath = "{**path}";
+    private const string AnyMethod = "ANY";
+
+    private static readonly string[] Methods = ["Get", "Post", "Put", "Delete", "Patch"];
+
+    public static IEnumerable<Entry> Find(WebApplicationModel web)
+    {
+        var mappings = web.Graph.Log.Find([
+            .. Methods.Select(method => "Map" + method),
+            "MapMethods",
+            "Map",
+            "MapFallback",
+            "MapForwarder",
+            "MapWhen",
+            "Run",
+        ]);
+        var entries = new Dictionary<(string, SyntaxNode), Entry>();
+        foreach (var mapping in mappings.Where(call => call.Kind == CallKind.Method))
+        {
+            foreach (var (name, condition) in GetNames(mapping, web.Graph))
+            {
+                // A loop or several branches can evaluate one mapping more than once.
+                var key = (name, mapping.Syntax);
+                var entry = entries.TryGetValue(key, out var known)
+                    ? known
+                    : Create(name, mapping, web) with
+                    {
+                        Condition = Condition.False,
+                    };
+                entries[key] = entry with { Condition = entry.Condition.Or(mapping.Condition.And(condition)) };
+            }
+        }
+
+        return entries.Values;
+    }
+
+    private static IEnumerable<(string Name, Condition Condition)> GetNames(Call mapping, CallGraph graph) =>
+        from path in GetPaths(mapping, graph)
+        from method in GetMethods(mapping)
+        select ($"{method} {RouteNames.Join(WebApplicationModel.GetPrefix(mapping), path.Template)}", path.Condition);
+
+    private static IEnumerable<string> GetMethods(Call mapping)
+    {
+        if (
+            mapping.Name == "MapMethods"
+            && mapping[1] is Instance { Elements: [_, ..] methods }
+            && methods.TrueForAll(method => method.Value.AsString is not null)
+        )
+        {
+            return methods.Select(method => method.Value.AsString!.ToUpperInvariant());
+        }
+
+        return [Array.Find(Methods, method => mapping.Name == "Map" + method)?.ToUpperInvariant() ?? AnyMethod];
+    }
+
+    private static IEnumerable<(string Template, Condition Condition)> GetPaths(Call mapping, CallGraph graph)
+    {
+        var isOnApplication =
+            mapping.ReceiverType is null or { IsMissing: true }
+            || mapping.ReceiverType.Supertypes.Any(type => type.Name is "IApplicationBuilder" or "IEndpointRouteBuilder");
+        var isBranch = IsBranch(mapping);
+        if (!isOnApplication || mapping.Arguments.IsEmpty || (isBranch && HasRoutes(mapping, graph)))
+        {
+            return [];
+        }
+
+        return mapping switch
+        {
+            { Name: "Run" }
+                when mapping.Callback is null
+                    || mapping.GetChain().Any(link => link is { IsCallback: true, Name: "Map" or "MapWhen" }) => [],
+            { Name: "Run" or "MapFallback", Arguments.Length: 1 } => [(AnyPath, Condition.True)],
+            { Name: "MapWhen" } => [(RouteNames.Join(GetBranchPrefix(mapping, graph), AnyPath), Condition.True)],
+            { Name: "Map", Callback: null } or { Arguments.Length: < 2 } => [],
+            _ when TextIntrinsics.RemoveDefaults(mapping[0]) is Union paths
+                    && paths.Options.All(option => option.Value.AsString is not null) => paths.Options.Select(option =>
+                (option.Value.AsString!, option.Condition)
+            ),
+            _ => [(WebApplicationModel.GetTemplate(mapping), Condition.True)],
+        };
+    }
+
+    private static bool IsBranch(Call mapping) =>
+        mapping.Name is "Map" or "MapWhen"
+        && mapping.Arguments.LastOrDefault()?.Value is Function { Method.Parameters: [{ Type.Name: "IApplicationBuilder" }] };
+
+    private static IEnumerable<Call> FindInBranch(Call branch, CallGraph graph, params string[] names) =>
+        graph.Log.Find(names).Where(call => call.GetChain().Any(link => link.IsCallback && link.Syntax == branch.Syntax));
+
+    private static bool HasRoutes(Call branch, CallGraph graph) => FindInBranch(branch, graph, "UseEndpoints", "UseMvc").Any();
+
+    private static string GetBranchPrefix(Call branch, CallGraph graph) =>
+        RequestPipeline.EvaluatePredicate(branch, graph).GetConjunctions().Take(2).ToList()
+            is [[{ IsOneOf: true, Variable: { Kind: VariableKind.Request } variable }, ..]]
+        && RequestProperty.Parse(variable) is (true, RequestTest.StartsWithSegments, var prefix)
+            ? prefix
+            : "";
+
+    private static Entry Create(string name, Call mapping, WebApplicationModel web)
+    {
+        var graph = web.Graph;
+        var scope = graph.CreateScope(mapping.Syntax);
+        var handler = mapping.Callback;
+        if (mapping.Name == "MapForwarder")
+        {
+            var declared = graph
+                .Dependencies.FindCreatedBy(mapping)
+                .Concat(
+                    graph.Dependencies.Declared.Where(d => Addresses.Find(mapping[1]).Any(a => Addresses.Matches(d, a.Value)))
+                );
+            declared.Take(1).ToList().ForEach(dependency => scope.AddRemoteCall(new(Connection.To(dependency), mapping.Syntax)));
+        }
+        else if (IsBranch(mapping))
+        {
+            FindInBranch(mapping, graph, "Run").ToList().ForEach(end => Handlers.Invoke(end[0], scope));
+        }
+        else if (handler is null)
+        {
+            scope.AddUnresolvedCall("the route handler was not found");
+        }
+        else
+        {
+            Handlers.Invoke(handler, scope);
+        }
+
+        var category = HealthProbe.IsPath(name.Substring(name.IndexOf(' ') + 1)) ? EntryCategory.Health : EntryCategory.Route;
+        return web.CreateEndpoint(category, name, scope, mapping, (handler as Function)?.Method.GetAllAttributes() ?? []);
+    }
+}

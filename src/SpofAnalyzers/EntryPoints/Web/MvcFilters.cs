@@ -1,0 +1,106 @@
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>The MVC filters around an action or a page handler: global ones, those of attributes, and the class itself.</summary>
+/// <param name="graph">The call graph.</param>
+/// <param name="methods"><see cref="ActionMethods"/> or <see cref="PageMethods"/>.</param>
+internal sealed class MvcFilters(CallGraph graph, string[] methods)
+{
+    private static readonly string[] CommonMethods =
+    [
+        "OnAuthorization",
+        "OnAuthorizationAsync",
+        "OnResourceExecuting",
+        "OnResourceExecuted",
+        "OnResourceExecutionAsync",
+        "OnResultExecuting",
+        "OnResultExecuted",
+        "OnResultExecutionAsync",
+    ];
+
+    private readonly Dictionary<AttributeData, CallNode> _attributes = [];
+    private List<(Call Call, CallNode Node)>? _global;
+
+    /// <summary>The methods of filters that run around an action. Exception filters run after it has already failed.</summary>
+    public static string[] ActionMethods { get; } =
+    [.. CommonMethods, "OnActionExecuting", "OnActionExecuted", "OnActionExecutionAsync"];
+
+    public static string[] PageMethods { get; } =
+    [
+        .. CommonMethods,
+        "OnPageHandlerSelected",
+        "OnPageHandlerSelectionAsync",
+        "OnPageHandlerExecuting",
+        "OnPageHandlerExecuted",
+        "OnPageHandlerExecutionAsync",
+    ];
+
+    /// <param name="scope">The entry point.</param>
+    /// <param name="owner">The controller or page model.</param>
+    /// <param name="attributes">The attributes of the action and of its class.</param>
+    public void AddTo(CallScope scope, Value owner, IEnumerable<AttributeData> attributes)
+    {
+        _global ??=
+        [
+            .. from call in graph.Log.Find("Add", "AddService", "Insert")
+            where call.ReceiverType?.Name == "FilterCollection"
+            select (call, Handlers.CreateStep(graph, call.NameSyntax, step => Run(RequestPipeline.GetObject(call, step), step))),
+        ];
+        foreach (var (call, node) in _global)
+        {
+            (scope with { Location = call.NameSyntax }).When(call.Condition).AddEdge(node);
+        }
+
+        Handlers.Call(owner, scope with { IsFilter = true }, methods);
+        foreach (var attribute in attributes.Where(IsFilter))
+        {
+            scope.AddEdge(_attributes.GetOrAdd(attribute, CreateFilter));
+        }
+    }
+
+    private static bool IsFilter(AttributeData attribute) =>
+        attribute.AttributeClass is { } type
+        && (
+            type.Locations.Any(location => location.IsInSource)
+            || type.AllInterfaces.Any(contract => contract.Name == "IFilterMetadata")
+        );
+
+    private CallNode CreateFilter(AttributeData attribute)
+    {
+        var call = attribute.ToCall(graph);
+        return Handlers.CreateStep(graph, call.Syntax, step =>
+        {
+            var filter = call.DeclaringType is { IsSource: true }
+                ? AttributeValues.Instantiate(attribute, step with { IsFilter = false })
+                : RequestPipeline.GetObject(call, step);
+            Run(filter, step);
+        });
+    }
+
+    private void Run(Value filter, CallScope scope)
+    {
+        Handlers.Call(filter, scope, methods);
+        if (filter is not Instance { Type: { } type } || type.FindLibraryType("IFilterFactory") is null)
+        {
+            return;
+        }
+
+        // The attribute stands for a filter that it creates, or that it names to its base class.
+        Handlers.Call((scope with { IsFilter = false }).CallByName(filter, "CreateInstance"), scope, methods);
+        var arguments = type.Supertypes.Where(supertype => !supertype.IsSource).SelectMany(supertype => supertype.Arguments);
+        foreach (var named in arguments.Concat(GetTypesPassedToBase(type)).Where(named => named.IsSource))
+        {
+            Handlers.Call(Handlers.Create(named, scope with { IsFilter = false }), scope, methods);
+        }
+    }
+
+    private IEnumerable<ClosedType> GetTypesPassedToBase(ClosedType attribute) =>
+        from argument in attribute.Symbol.GetSyntax().DescendantNodes().OfType<ArgumentSyntax>()
+        where argument.Parent!.Parent is ConstructorInitializerSyntax or PrimaryConstructorBaseTypeSyntax
+        let written = (argument.Expression as TypeOfExpressionSyntax)?.Type
+        where written is not null
+        let type = graph.Types.Close(graph.Program.GetModel(written.SyntaxTree).GetTypeInfo(written).Type, attribute.Bindings)
+        where type is not null
+        select type;
+}

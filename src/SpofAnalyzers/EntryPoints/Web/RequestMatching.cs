@@ -1,0 +1,44 @@
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>Decides tests of the request's path and method for one route.</summary>
+internal static class RequestMatching
+{
+    /// <summary>Marks the end of a path to which nothing can be appended.</summary>
+    private const string End = "/?";
+
+    /// <summary>Returns true if a test holds for all requests of an entry point, false if it holds for none, and otherwise null.</summary>
+    public static bool? Evaluate(ConditionVariable variable, Entry entry)
+    {
+        if (
+            variable.Kind != VariableKind.Request
+            || entry.Category is not (EntryCategory.Route or EntryCategory.Health)
+            || entry.Name.Split([' '], 2) is not [var verb, var template]
+        )
+        {
+            return null;
+        }
+
+        var (isPath, test, text) = RequestProperty.Parse(variable);
+        if (!isPath)
+        {
+            return verb == "ANY" ? null : verb.Equals(text, StringComparison.OrdinalIgnoreCase);
+        }
+
+        var open = template.IndexOf('{');
+        var path = open >= 0 ? template.Substring(0, open) : template.Split('?')[0].TrimEnd('/') + End;
+        var expected = test switch
+        {
+            RequestTest.Equal => text.TrimEnd('/') + End,
+            RequestTest.StartsWithSegments => text.TrimEnd('/') + "/",
+            _ => text,
+        };
+        if (path.StartsWith(expected, StringComparison.OrdinalIgnoreCase))
+        {
+            return true;
+        }
+
+        return expected.StartsWith(path, StringComparison.OrdinalIgnoreCase) ? null : false;
+    }
+}

@@ -1,0 +1,158 @@
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>What runs before the handler of an entry point: middleware, endpoint filters, and filters of gRPC, hubs and consumers.</summary>
+internal sealed class RequestPipeline(WebApplicationModel web)
+{
+    private const string SomeRequests = "only some requests pass through this step";
+
+    /// <summary>Callbacks that configure the whole pipeline.</summary>
+    private static readonly HashSet<string> HostCallbacks =
+    [
+        "Configure",
+        "ConfigureWebHost",
+        "ConfigureWebHostDefaults",
+        "ConfigureFunctionsWorkerDefaults",
+        "ConfigureFunctionsWebApplication",
+    ];
+
+    /// <summary>The call that adds a filter, its base type, its methods, and the entry points that it applies to.</summary>
+    private static readonly (string Call, string BaseType, string[] Methods, EntryCategory Category)[] Filters =
+    [
+        (
+            "Add",
+            "Interceptor",
+            [
+                "UnaryServerHandler",
+                "ServerStreamingServerHandler",
+                "ClientStreamingServerHandler",
+                "DuplexStreamingServerHandler",
+            ],
+            EntryCategory.GrpcMethod
+        ),
+        ("AddFilter", "IHubFilter", ["InvokeMethodAsync"], EntryCategory.HubMethod),
+        ("UseConsumeFilter", "IFilter", ["Send"], EntryCategory.Consumer),
+    ];
+
+    private readonly CallGraph _graph = web.Graph;
+    private readonly Dictionary<Call, CallNode> _endpointFilters = [];
+    private List<Step>? _middleware;
+    private ILookup<EntryCategory, Step>? _filters;
+
+    /// <summary>Returns the condition under which the predicate of a branch takes a request.</summary>
+    public static Condition EvaluatePredicate(Call branch, CallGraph graph)
+    {
+        var test = Test.From((graph.CreateScope(branch.Syntax) with { IsFilter = true }).Invoke(branch[0]));
+        return test.WhenTrue.And(test.WhenFalse.Not().Or(CreateUncertainty(branch)));
+    }
+
+    /// <summary>Adds the shared steps to an entry point.</summary>
+    public void AddTo(Entry entry)
+    {
+        _filters ??= FindFilters();
+        IEnumerable<Step> steps = _filters[entry.Category];
+        if (entry.IsWeb)
+        {
+            _middleware ??=
+            [
+                .. _graph.Log.Find("UseMiddleware", "Use").Select(CreateMiddleware).Where(step => step.Node.Edges.Count > 0),
+            ];
+            steps = steps.Concat(_middleware.Where(step => IsInBranchOf(step.Call, entry)));
+        }
+
+        foreach (var step in steps)
+        {
+            (entry.Scope with { Location = step.Call.NameSyntax }).When(step.Condition).AddEdge(step.Node);
+        }
+    }
+
+    public void AddEndpointFilter(Call filter, CallScope scope) =>
+        scope.AddEdge(_endpointFilters.GetOrAdd(filter, _ => Handlers.CreateStep(_graph, filter.NameSyntax, step =>
+                {
+                    if (filter.Name == "AddEndpointFilterFactory")
+                    {
+                        Handlers.Invoke((step with { Edges = null }).Invoke(filter[0], Value.Unknown, Value.NextStep), step);
+                    }
+                    else if (filter.Callback is { } function)
+                    {
+                        Handlers.Invoke(function, step);
+                    }
+                    else
+                    {
+                        Handlers.Call(GetObject(filter, step), step, "InvokeAsync");
+                    }
+                })));
+
+    /// <summary>Returns the object that a call receives, or one of the source class that it names.</summary>
+    public static Value GetObject(Call call, CallScope scope)
+    {
+        var given = call.Values.OfType<Instance>().FirstOrDefault(instance => instance.Type is { IsSource: true });
+        var type = call.GetNamedTypes().LastOrDefault(candidate => candidate.IsSource);
+        return given ?? (type is null ? Value.Unknown : Handlers.Create(type, scope with { IsFilter = false }));
+    }
+
+    private static Condition CreateUncertainty(Call call) =>
+        Condition.Test(new(VariableKind.Choice, $"{call.Syntax.SyntaxTree.FilePath}:{call.Syntax.Span}", SomeRequests));
+
+    /// <summary>A branch that does not rejoin the pipeline serves only the routes that are mapped in it.</summary>
+    private static bool IsInBranchOf(Call middleware, Entry entry) =>
+        middleware
+            .GetChain()
+            .Where(link => link is { IsCallback: true, Name: "Map" or "MapWhen" })
+            .All(branch => entry.Mapping?.GetChain().Any(link => link.Syntax == branch.Syntax) == true);
+
+    private Step CreateMiddleware(Call call)
+    {
+        var condition = call.Condition;
+        foreach (
+            var branch in call.GetChain()
+                .Where(link => link.IsCallback && !HostCallbacks.Contains(link.Name) && link.Name is not ("Map" or "MapWhen"))
+        )
+        {
+            condition = condition.And(branch.Name == "UseWhen" ? EvaluatePredicate(branch, _graph) : CreateUncertainty(branch));
+        }
+
+        return new(call, Handlers.CreateStep(_graph, call.NameSyntax, scope => RunMiddleware(call, scope)), condition);
+    }
+
+    private void RunMiddleware(Call call, CallScope scope)
+    {
+        if (call.Name == "Use")
+        {
+            // A function with one parameter receives the next step and returns the middleware.
+            var isFactory = call[0] is Function { Method.Parameters.Length: 1 };
+            Handlers.Invoke(isFactory ? (scope with { Edges = null }).Invoke(call[0], Value.NextStep) : call[0], scope);
+        }
+        else if (call.GetNamedTypes().FirstOrDefault() is { IsSource: true } type)
+        {
+            // Conventional middleware is created once, before the first request.
+            var given = (call.Arguments.LastOrDefault()?.Value as Instance)?.Elements?.ConvertAll(element => element.Value) ?? [];
+            var creator = scope with { IsFilter = false };
+            var middleware = type.FindLibraryType("IMiddleware") is null
+                ? _graph.CreateObjects(areSingletons: true, () =>
+                    _graph.Services.Construct(type, given, creator with { Edges = null })
+                )
+                : _graph.Services.Resolve(type, creator);
+            Handlers.Call(middleware, scope, "InvokeAsync", "Invoke");
+        }
+    }
+
+    private ILookup<EntryCategory, Step> FindFilters() =>
+        (
+            from filter in Filters
+            from call in _graph.Log.Find(filter.Call)
+            from type in call.GetNamedTypes()
+            where type.IsSource && type.FindLibraryType(filter.BaseType) is not null
+            let isForOneMessage = filter.Category == EntryCategory.Consumer && type.Arguments.IsEmpty
+            let node = Handlers.CreateStep(_graph, call.NameSyntax, scope =>
+                Handlers.Call(Handlers.Create(type, scope), scope, filter.Methods)
+            )
+            select (
+                filter.Category,
+                Step: new Step(call, node, isForOneMessage ? call.Condition.And(CreateUncertainty(call)) : call.Condition)
+            )
+        ).ToLookup(pair => pair.Category, pair => pair.Step);
+
+    private sealed record Step(Call Call, CallNode Node, Condition Condition);
+}

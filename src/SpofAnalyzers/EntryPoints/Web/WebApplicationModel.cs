@@ -1,0 +1,112 @@
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>What the startup code has configured in ASP.NET Core, for the classes that find routes.</summary>
+internal sealed class WebApplicationModel
+{
+    private static readonly HashSet<string> Applications = ["WebApplication", "IApplicationBuilder", "IEndpointRouteBuilder"];
+
+    private readonly ILookup<Call, Call> _conventions;
+    private readonly string _pathBase;
+    private readonly bool _hasUnknownMappings;
+
+    public WebApplicationModel(CallGraph graph)
+    {
+        Graph = graph;
+        Authorization = new(graph);
+        Pipeline = new(this);
+        _pathBase =
+            graph.Log.Find("UsePathBase") is [{ Condition: var condition } only] && condition.Assume(graph.HostCondition).IsTrue
+                ? only[0].AsString ?? ""
+                : "";
+        _conventions = graph
+            .Log.StartupCalls.Where(call => call.Kind == CallKind.Method && !IsMapping(call) && call.Previous is not null)
+            .ToLookup(call => call.GetChain().FirstOrDefault(IsMapping) ?? call);
+        _hasUnknownMappings =
+            graph.Program.Compilations[0].Options.OutputKind == OutputKind.DynamicallyLinkedLibrary
+            || graph.Log.StartupCalls.Any(IsUnknownSetup);
+    }
+
+    public CallGraph Graph { get; }
+
+    public Authorization Authorization { get; }
+
+    public RequestPipeline Pipeline { get; }
+
+    /// <summary>Returns the template that an argument supplies. Unknown parts are shown as parameters.</summary>
+    public static string GetTemplate(Call call, int position = 0)
+    {
+        var argument = call.Arguments.FirstOrDefault(candidate => candidate.Position == position);
+        return TextIntrinsics.ToTemplate(argument?.Value ?? Value.Unknown)
+            ?? TextIntrinsics.GetHoleName(argument?.Operation?.Syntax);
+    }
+
+    /// <summary>Returns the path of the groups and pipeline branches on which a call is made.</summary>
+    public static string GetPrefix(Call? mapping) =>
+        (mapping?.GetChain().Skip(1) ?? [])
+            .Where(link => link.Name == "MapGroup" || link is { Name: "Map", IsCallback: true })
+            .Aggregate("", (inner, link) => RouteNames.Join(GetTemplate(link), inner));
+
+    /// <summary>
+    /// Returns the calls that map a kind of endpoint. If there is none, but a library without a model configures the
+    /// application, the result is one null: that library can map them.
+    /// </summary>
+    public IReadOnlyList<Call?> GetMappings(params string[] names) =>
+        Graph.Log.Find(names) is [_, ..] calls ? calls : (IReadOnlyList<Call?>)(_hasUnknownMappings ? [null] : []);
+
+    /// <summary>Returns the calls, such as <c>RequireAuthorization</c>, that apply to a mapping or to one of its groups.</summary>
+    public List<Call> GetConventions(Call? mapping) =>
+        [.. (mapping?.GetChain() ?? []).SelectMany(link => _conventions[link]).Distinct()];
+
+    /// <summary>Creates an entry point for a route, with the endpoint filters and the authorization that apply to it.</summary>
+    public Entry CreateEndpoint(
+        EntryCategory category,
+        string name,
+        CallScope scope,
+        Call? mapping,
+        IEnumerable<AttributeData> attributes
+    )
+    {
+        var entry = new Entry(category, name, scope)
+        {
+            Mapping = mapping,
+            Attributes = [.. attributes],
+            Condition = mapping?.Condition ?? Condition.True,
+        };
+        var conventions = GetConventions(mapping);
+        foreach (var filter in conventions.Where(call => call.Name is "AddEndpointFilter" or "AddEndpointFilterFactory"))
+        {
+            Pipeline.AddEndpointFilter(filter, scope.When(filter.Condition.Assume(entry.Condition)));
+        }
+
+        Authorization.AddTo(entry, conventions);
+        return entry;
+    }
+
+    /// <summary>Adds the path base to the name of a route, and removes what can be a secret.</summary>
+    public Entry CompleteName(Entry entry)
+    {
+        if (
+            entry.Category is not (EntryCategory.Route or EntryCategory.Health)
+            || entry.Name.Split([' '], 2) is not [var verb, var path]
+        )
+        {
+            return entry;
+        }
+
+        return entry with
+        {
+            Name = RouteNames.Redact($"{verb} {(_pathBase.Length == 0 ? path : RouteNames.Join(_pathBase, path))}"),
+        };
+    }
+
+    private static bool IsMapping(Call call) =>
+        call.Name.StartsWith("Map", StringComparison.Ordinal) && !call.IsCallback && call.Name != "MapToApiVersion";
+
+    private static bool IsUnknownSetup(Call call) =>
+        call is { Kind: CallKind.Method, ReceiverType.Name: var receiver }
+        && Applications.Contains(receiver)
+        && call.DeclaringType?.Symbol.ContainingAssembly?.Name.StartsWith("Microsoft.", StringComparison.Ordinal) != true
+        && call.DeclaringType is not { IsSystem: true };
+}

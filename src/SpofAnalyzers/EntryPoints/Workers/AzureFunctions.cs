@@ -1,0 +1,43 @@
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>Azure Functions, by the trigger on one of their parameters. Routes have the default prefix of <c>host.json</c>.</summary>
+internal static class AzureFunctions
+{
+    public static List<Entry> Find(CallGraph graph) =>
+        [
+            .. from type in graph.Types.SourceTypes
+            from method in type.Symbol.GetMembers().OfType<IMethodSymbol>()
+            where method.MethodKind == MethodKind.Ordinary
+            from function in method.GetAttributes()
+            where function.GetName() is "Function" or "FunctionName"
+            from trigger in method.Parameters.SelectMany(parameter => parameter.GetAttributes())
+            where trigger.GetName().EndsWith("Trigger", StringComparison.Ordinal)
+            from entry in GetNames(function.ToCall(graph)[0].AsString ?? method.Name, trigger.ToCall(graph))
+            select Create(entry.Category, entry.Name, new(method, type), graph),
+        ];
+
+    private static IEnumerable<(EntryCategory Category, string Name)> GetNames(string function, Call trigger)
+    {
+        if (trigger.Name != "HttpTrigger")
+        {
+            var category = trigger.Name == "TimerTrigger" ? EntryCategory.Job : EntryCategory.Consumer;
+            return [(category, Consumers.GetName(category, function))];
+        }
+
+        var path = RouteNames.Join("api", trigger.FindArgument("Route")?.AsString ?? function);
+        var methods = trigger
+            .Arguments.Where(argument => argument.Position >= 0)
+            .Select(argument => argument.Value.AsString)
+            .OfType<string>();
+        return methods.DefaultIfEmpty("ANY").Select(method => (EntryCategory.Route, $"{method.ToUpperInvariant()} {path}"));
+    }
+
+    private static Entry Create(EntryCategory category, string name, ClosedMethod method, CallGraph graph)
+    {
+        var scope = graph.CreateScope(method.Method.GetSyntax());
+        Handlers.Call(method.Method.IsStatic ? Value.Unknown : Handlers.Create(method.Owner, scope), method, scope);
+        return new(category, name, scope) { Attributes = [.. method.Method.GetAllAttributes()] };
+    }
+}

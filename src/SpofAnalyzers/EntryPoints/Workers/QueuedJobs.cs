@@ -1,0 +1,52 @@
+using SpofAnalyzers.Flow;
+
+namespace SpofAnalyzers.EntryPoints;
+
+/// <summary>Jobs that code stores as an expression: <c>jobs.Enqueue&lt;Reminder&gt;(r =&gt; r.SendAsync(id))</c>. Each requires the store.</summary>
+internal static class QueuedJobs
+{
+    public static string[] MethodNames { get; } = ["Enqueue", "Schedule", "AddOrUpdate", "ContinueJobWith"];
+
+    /// <summary>Returns the jobs that the evaluated code stores, including those that other jobs store.</summary>
+    public static List<Entry> Find(CallGraph graph)
+    {
+        var entries = new Dictionary<string, Entry>(StringComparer.Ordinal);
+        var seen = new HashSet<Call>();
+        while (graph.Log.Find(MethodNames).Where(seen.Add).Where(ClientIntrinsics.IsJob).ToList() is [_, ..] calls)
+        {
+            foreach (var call in calls)
+            {
+                var store = (call.Receiver as Instance)?.Connection
+                    ?? (call.ReceiverType is { } facade ? graph.Dependencies.FindByType(facade) : null);
+                if (
+                    store is not null
+                    && call.Callback is Closure job
+                    && GetName(call, job) is { } name
+                    && !entries.ContainsKey(name)
+                )
+                {
+                    var scope = graph.CreateScope(call.Syntax);
+                    scope.AddRemoteCall(new(store, call.Syntax));
+                    scope.Invoke(
+                        job,
+                        call.TypeArguments is [var type] ? Handlers.Create(type, scope, isWorker: true) : Value.Unknown
+                    );
+                    entries[name] = new(EntryCategory.Job, Consumers.GetName(EntryCategory.Job, name), scope);
+                }
+            }
+        }
+
+        return [.. entries.Values];
+    }
+
+    private static string? GetName(Call call, Closure job)
+    {
+        if (job.Body.Syntax is not LambdaExpressionSyntax { ExpressionBody: InvocationExpressionSyntax work })
+        {
+            return null;
+        }
+
+        var owner = call.TypeArguments.FirstOrDefault()?.Name ?? job.Body.Model.GetSymbolInfo(work).Symbol?.ContainingType.Name;
+        return owner is null ? null : $"{owner}.{TreeNames.NameOf(work)}";
+    }
+}

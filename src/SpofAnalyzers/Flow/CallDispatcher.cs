@@ -1,0 +1,375 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Resolves the targets of a call: source bodies by virtual dispatch, and everything else by the library models.</summary>
+internal sealed class CallDispatcher(CallGraph graph)
+{
+    public const string UnknownClassReason = "the implementing class could not be determined";
+
+    private (Call? Call, CallNode? Callee, Value? Output) _lastCall;
+
+    /// <summary>The delegates that were stored in members and collections.</summary>
+    public StoredDelegates Delegates { get; } = new(graph);
+
+    /// <summary>Evaluates a call and adds its edges to the scope.</summary>
+    public Value Dispatch(Call call, CallScope scope)
+    {
+        if (call.Kind == CallKind.Construction)
+        {
+            return call.DeclaringType is { IsSource: true } type
+                ? Construct(call, type, scope)
+                : LibraryCalls.Evaluate(call, scope);
+        }
+
+        if (call is { Method.MethodKind: MethodKind.Constructor, DeclaringType: { IsSource: true } owner })
+        {
+            RunConstructor(call, owner, scope);
+            return Value.Unknown;
+        }
+
+        // An extension block (C# 14) is a nested type without a name.
+        var isStaticallyBound =
+            call.Method is { IsStatic: true, IsAbstract: false, IsVirtual: false } or { ContainingType.Name: "" };
+        if (isStaticallyBound && graph.Program.GetBody(call.Method!) is not null)
+        {
+            return Enter(call, new ClosedMethod(call.Method!, call.DeclaringType!), scope);
+        }
+
+        if (call.Receiver is null)
+        {
+            return DispatchStatic(call, scope);
+        }
+
+        var receiver = call.Receiver.Map(option => InferReceiver(option, call, scope));
+        return scope.ForEach(receiver, (option, inner) =>
+            DispatchOn(option == call.Receiver ? call : call with { Receiver = option }, inner)
+        );
+    }
+
+    /// <summary>Invokes a delegate. Omitted arguments are unknown.</summary>
+    public Value Invoke(Value function, IReadOnlyList<Value> arguments, CallScope scope)
+    {
+        var call = new Call(CallKind.Method, nameof(Action.Invoke), scope.Location)
+        {
+            Arguments = Call.CreateArguments(arguments),
+        };
+        return scope.ForEach(function, (option, inner) =>
+            option is Function target ? InvokeFunction(target, call, inner) : Value.Unknown
+        );
+    }
+
+    /// <summary>Creates an object of a source class with its parameterless constructor, or with given arguments.</summary>
+    public Value Construct(Call call, ClosedType type, CallScope scope)
+    {
+        var instance = scope.Allocate(call, type, isExact: true);
+        var constructors = ((INamedTypeSymbol)type.Symbol).InstanceConstructors;
+        var constructor = call.Method
+            ?? Overloads.Select(constructors, call with { TypeArguments = [] }, graph.Types).FirstOrDefault();
+        ClientIntrinsics.AttachConnection(instance, call, scope);
+        if (constructor is not null)
+        {
+            RunConstructor(call with { Receiver = instance, Method = constructor, TypeArguments = [] }, type, scope);
+        }
+
+        ClientIntrinsics.ConfigureContext(instance, scope);
+        return instance;
+    }
+
+    /// <summary>Returns the value that the call which was dispatched last has assigned to an <c>out</c> or <c>ref</c> parameter.</summary>
+    public Value GetOutValue(Call call, IParameterSymbol parameter)
+    {
+        if (_lastCall.Call?.Syntax != call.Syntax || call.Receiver is Union)
+        {
+            return Value.Unknown;
+        }
+
+        var own = _lastCall.Callee?.Context!.Body.Method?.Parameters.ElementAtOrDefault(parameter.Ordinal);
+        return _lastCall.Output ?? (own is null ? null : _lastCall.Callee!.ExitState?[own]) ?? Value.Unknown;
+    }
+
+    /// <summary>Supplies the value of the <c>out</c> parameter of a library call.</summary>
+    public void SetOutValue(Call call, Value value) => _lastCall = (call, null, value);
+
+    /// <summary>Replaces an unknown receiver with what its static type implies: a service, a client or any object of the type.</summary>
+    private Value InferReceiver(Value receiver, Call call, CallScope scope)
+    {
+        // A member that reflection assigns, such as an injected property, appears to be null.
+        receiver =
+            receiver == Value.Unassigned || (call.Receiver == Value.Null && call.ReceiverType?.Name != nameof(Nullable))
+                ? Value.Unknown
+                : receiver;
+        if (call.ReceiverType is not { IsScalar: false, IsParameter: false } type)
+        {
+            return receiver;
+        }
+
+        if (receiver is Setting section && type.IsSource)
+        {
+            return graph.Services.Options.GetBoundObject(type, section);
+        }
+
+        return receiver.IsUnknown ? graph.Services.Infer(type, scope) : receiver;
+    }
+
+    private Value DispatchStatic(Call call, CallScope scope)
+    {
+        if (
+            call.ReceiverType is { IsSource: true } type
+            && call.Method is { IsStatic: true } method
+            && MemberLookup.IsOverridable(method)
+        )
+        {
+            return graph.Members.FindTarget(type, method, call.DeclaringType) is { } target
+                ? Enter(call, target, scope)
+                : Value.Unknown;
+        }
+
+        if (call is { DeclaringType: { IsSource: true } owner, Member: { } member })
+        {
+            return AccessMember(call, graph.Heap.GetStatics(owner), member, owner, scope);
+        }
+
+        return LibraryCalls.Evaluate(call, scope);
+    }
+
+    private Value DispatchOn(Call call, CallScope scope)
+    {
+        if (call.Receiver is Function function && call.Name is nameof(Action.Invoke) or nameof(Delegate.DynamicInvoke))
+        {
+            return InvokeFunction((Function)call.Receiver, call, scope);
+        }
+
+        if (call.Receiver is not Instance { Type: { } type } instance || ClientIntrinsics.IsGeneratedClient(instance))
+        {
+            return DispatchUnresolved(call, scope);
+        }
+
+        var mayBeSubclass = !instance.IsExact && instance.Connection is null && (type.IsSource || instance.IsPlaceholder);
+        if (
+            mayBeSubclass
+            && call.IsVirtual
+            && (call.Method is null ? call.Member is null : MemberLookup.IsOverridable(call.Method))
+        )
+        {
+            return DispatchOnSubclasses(call, instance, type, scope);
+        }
+
+        return type.IsSource ? DispatchOnClass(call, instance, type, scope) : LibraryCalls.Evaluate(call, scope);
+    }
+
+    private Value DispatchUnresolved(Call call, CallScope scope)
+    {
+        if (
+            call.Receiver!.IsUnknown
+            && call.Name == nameof(Action.Invoke)
+            && call.Method is null or { MethodKind: MethodKind.DelegateInvoke }
+        )
+        {
+            Delegates.AddUnresolvedInvocation(call, scope);
+        }
+
+        return LibraryCalls.Evaluate(call, scope);
+    }
+
+    /// <summary>Class hierarchy analysis: the call can reach the override of any subclass.</summary>
+    private Value DispatchOnSubclasses(Call call, Instance instance, ClosedType type, CallScope scope)
+    {
+        var groups = graph
+            .Types.GetImplementations(type)
+            .GroupBy(subclass => FindTargets(call, subclass).FirstOrDefault()?.Method, SymbolEqualityComparer.Default)
+            .ToList();
+        if (groups.Count == 0 || (groups.Count == 1 && type.IsConcrete))
+        {
+            return type.IsSource ? DispatchOnClass(call, instance, type, scope) : LibraryCalls.Evaluate(call, scope);
+        }
+
+        var choices = Condition.CreateChoice($"{type.Id}:{call.Name}", groups.Count, UnknownClassReason);
+        var results = new List<Option>();
+        foreach (var (group, choice) in groups.Zip(choices, (group, choice) => (group.ToList(), choice)))
+        {
+            var owner = group.Count == 1 ? group[0] : FindTargets(call, group[0]).FirstOrDefault()?.Owner;
+            var receiver = graph.Types.GetPlaceholder(owner is { IsSource: true } ? owner : group[0], isExact: group.Count == 1);
+            results.Add(new(DispatchOnClass(call with { Receiver = receiver }, receiver, group[0], scope.When(choice)), choice));
+        }
+
+        return Union.Create(results);
+    }
+
+    private Value DispatchOnClass(Call call, Instance instance, ClosedType type, CallScope scope)
+    {
+        var targets = FindTargets(call, type).ToList();
+        if (targets is [var target, ..] && graph.Program.GetBody(target.Method) is not null)
+        {
+            return Enter(call, target, scope);
+        }
+
+        var member = targets.FirstOrDefault()?.Method.AssociatedSymbol ?? call.Member;
+        if (!call.IsBound && call.Kind != CallKind.Method)
+        {
+            member = MemberLookup.FindValueMember(type, call.Name);
+        }
+
+        var declaring = graph.Types.Close(member?.ContainingType.OriginalDefinition, null);
+        if (
+            declaring is { IsSource: true, IsInterface: false }
+            && type.Supertypes.FirstOrDefault(declaring.HasDefinitionOf) is { } owner
+        )
+        {
+            return AccessMember(call, instance, member!, owner, scope);
+        }
+
+        // A cast has excluded this object, or the call goes to a base class of a library.
+        var isExcluded = call.DeclaringType is { IsSource: true } && targets.Count == 0 && instance.Connection is null;
+        return isExcluded ? Value.Unknown : LibraryCalls.Evaluate(call, scope);
+    }
+
+    private IEnumerable<ClosedMethod> FindTargets(Call call, ClosedType type)
+    {
+        if (call.Method is { } method)
+        {
+            var target = call.IsVirtual
+                ? graph.Members.FindTarget(type, method, call.DeclaringType)
+                : graph.Members.FindOwner(type, method);
+            return target is null ? [] : [target];
+        }
+
+        if (call.Member is not null || !call.IsVirtual)
+        {
+            return [];
+        }
+
+        var name = call.Kind switch
+        {
+            CallKind.Get => "get_" + call.Name,
+            CallKind.Set => "set_" + call.Name,
+            _ => call.Name,
+        };
+        var named = MemberLookup.FindByName(type, name).ToList();
+        var selected = Overloads.Select(named.Select(candidate => candidate.Method), call, graph.Types);
+        return selected.Select(overload => named.Find(candidate => ReferenceEquals(candidate.Method, overload)));
+    }
+
+    private Value AccessMember(Call call, Instance instance, ISymbol member, ClosedType owner, CallScope scope)
+    {
+        if (call.Kind != CallKind.Set)
+        {
+            return graph.Heap.Read(instance, member, owner, scope);
+        }
+
+        graph.Heap.Write(instance, member, call, scope);
+        return Value.Unknown;
+    }
+
+    private Value InvokeFunction(Function function, Call call, CallScope scope)
+    {
+        if (function is Closure closure)
+        {
+            var types = TypeBinding.Bind(closure.Types, closure.Method.TypeParameters, call.TypeArguments);
+            var context = new CallingContext(closure.Body, closure.This, types, BindArguments(call, closure.Method))
+            {
+                Captures = closure.Captures,
+            };
+            return Enter(call, context, scope);
+        }
+
+        var target = ((MethodGroup)function).Call;
+        return target is { Receiver: null, Method.IsExtensionMethod: true }
+            ? Dispatch(target with { Receiver = call[0], Arguments = Call.CreateArguments(call.Values.Skip(1)) }, scope)
+            : Dispatch(target with { Arguments = Call.CreateArguments(call.Values) }, scope);
+    }
+
+    private void RunConstructor(Call call, ClosedType type, CallScope scope)
+    {
+        if (call.Receiver is not Instance instance)
+        {
+            return;
+        }
+
+        var constructor = call.Method!.OriginalDefinition;
+        if (!instance.IsPlaceholder && MethodBody.IsPrimaryConstructor(constructor))
+        {
+            var arguments = BindArguments(call, constructor);
+            foreach (var parameter in constructor.Parameters)
+            {
+                Heap.WritePrimaryParameter(instance, parameter, arguments[parameter.Ordinal]);
+            }
+        }
+
+        if (
+            graph.Program.GetBody(constructor)?.Graph.OriginalOperation is not IConstructorBodyOperation { Initializer: not null }
+        )
+        {
+            RunImplicitBaseConstructor(instance, type, call.Syntax, scope);
+        }
+
+        Enter(call, new ClosedMethod(constructor, type), scope);
+    }
+
+    private void RunImplicitBaseConstructor(Instance instance, ClosedType type, SyntaxNode syntax, CallScope scope)
+    {
+        if (
+            type.BaseType is { IsSource: true, Symbol: INamedTypeSymbol symbol } baseType
+            && symbol.InstanceConstructors.FirstOrDefault(candidate => MemberLookup.Accepts(candidate, 0)) is { } constructor
+        )
+        {
+            RunConstructor(
+                new(CallKind.Method, constructor.Name, syntax) { Method = constructor, Receiver = instance },
+                baseType,
+                scope
+            );
+        }
+    }
+
+    private Value Enter(Call call, ClosedMethod target, CallScope scope)
+    {
+        if (graph.Program.GetBody(target.Method) is not { Method: { } method } body)
+        {
+            return Value.Unknown;
+        }
+
+        var arguments = BindArguments(call, method);
+        var typeArguments =
+            call.TypeArguments.IsEmpty && method.Arity > 0
+                ? Overloads.InferTypeArguments(method, call, graph.Types)
+                : call.TypeArguments;
+        var types = TypeBinding.Bind(target.Owner.Bindings, method.TypeParameters, typeArguments);
+        var receiver = method.IsStatic ? Value.Unknown : call.Receiver ?? Value.Unknown;
+
+        return Enter(call, new CallingContext(body, receiver, types, arguments), scope);
+    }
+
+    private Value Enter(Call call, CallingContext context, CallScope scope)
+    {
+        var callee = graph.Enter(context, scope);
+        _lastCall = (call, callee, null);
+        return callee.Result;
+    }
+
+    private static ValueList<Value> BindArguments(Call call, IMethodSymbol method)
+    {
+        var offset = method.IsExtensionMethod ? 1 : 0;
+        return new(
+            method.Parameters.Select(parameter =>
+                parameter.Ordinal < offset ? call.Receiver ?? Value.Unknown : FindArgument(parameter)
+            )
+        );
+
+        Value FindArgument(IParameterSymbol parameter)
+        {
+            // An override can rename a parameter. Only the argument of an unbound call can have a name and a wrong position.
+            var argument = call.Arguments.FirstOrDefault(candidate =>
+                candidate.Name == parameter.Name && call.Method?.MethodKind != MethodKind.DelegateInvoke
+            ) ?? call.Arguments.FirstOrDefault(candidate => candidate.Position == parameter.Ordinal - offset);
+            if (argument is not null)
+            {
+                return argument.Value;
+            }
+
+            var declared = call.Method?.Parameters.ElementAtOrDefault(parameter.Ordinal);
+            return
+                declared is { HasExplicitDefaultValue: true }
+                && (declared.ExplicitDefaultValue is not null || !declared.Type.IsValueType)
+                ? Operators.CreateConstant(declared.ExplicitDefaultValue, declared.Type)
+                : Value.Unknown;
+        }
+    }
+}

@@ -1,0 +1,198 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Describes what a library call does. Returns its result, or null if the model does not apply to the call.</summary>
+internal interface IIntrinsic
+{
+    Value? Evaluate(Call call, CallScope scope);
+}
+
+/// <summary>
+/// The context-sensitive call graph of one program. It grows on demand: a body is interpreted once for each calling context in
+/// which it is reached. It is not safe for concurrent use.
+/// </summary>
+internal sealed class CallGraph
+{
+    private const int StepsPerNode = 10;
+
+    private readonly Dictionary<CallingContext, CallNode> _nodes = [];
+    private readonly Dictionary<MethodBody, BodyUsage> _usages = [];
+    private readonly Queue<Action> _deferred = [];
+    private readonly long _maxSteps;
+    private long _steps;
+    private int _nodeCount;
+    private int _depth;
+
+    /// <param name="program">The source code.</param>
+    /// <param name="dependencies">The clients and connections that the facts have found.</param>
+    /// <param name="maxSteps">The limit on evaluated operations. Bodies beyond it are unresolved.</param>
+    public CallGraph(SourceProgram program, DependencyTable dependencies, long maxSteps = InterpreterLimits.DefaultSteps)
+    {
+        _maxSteps = maxSteps;
+        Program = program;
+        Types = new(program);
+        Members = new(Types);
+        Dependencies = dependencies;
+        Heap = new(this);
+        Services = new(this);
+        Dispatcher = new(this);
+        Intrinsics =
+        [
+            new TaskIntrinsics(),
+            new ResultIntrinsics(),
+            new ConfigurationIntrinsics(),
+            new RequestIntrinsics(),
+            new ServiceIntrinsics(),
+            new ClientIntrinsics(),
+            new TextIntrinsics(),
+            new ReflectionIntrinsics(),
+            new MediatorIntrinsics(),
+            new CollectionIntrinsics(),
+            new ResilienceIntrinsics(),
+        ];
+    }
+
+    public SourceProgram Program { get; }
+
+    public TypeTable Types { get; }
+
+    public MemberLookup Members { get; }
+
+    public DependencyTable Dependencies { get; }
+
+    public Heap Heap { get; }
+
+    public ServiceResolver Services { get; }
+
+    public CallDispatcher Dispatcher { get; }
+
+    /// <summary>The models of library calls, in the order in which they are tried.</summary>
+    public List<IIntrinsic> Intrinsics { get; }
+
+    /// <summary>The library calls of startup code, and the observed calls of all other code.</summary>
+    public CallLog Log { get; } = new();
+
+    /// <summary>The condition under which startup code starts the host. It is false until such a call is found.</summary>
+    public Condition HostCondition { get; set; } = Condition.False;
+
+    /// <summary>True while a singleton service or a static member is initialized.</summary>
+    public bool IsCreatingSingleton { get; private set; }
+
+    /// <summary>True if the limit on steps left a body unevaluated.</summary>
+    public bool IsCutOff { get; private set; }
+
+    /// <summary>The source types whose code has been evaluated, or that have been instantiated.</summary>
+    public HashSet<ClosedType> ReachedTypes { get; } = [];
+
+    /// <summary>Returns true if a body has been evaluated in some context.</summary>
+    public bool HasReached(MethodBody body) => _usages.ContainsKey(body);
+
+    /// <summary>Creates a node for work that a framework does, and returns the scope from which it makes calls.</summary>
+    public CallScope CreateScope(SyntaxNode location) => new(this, new(++_nodeCount, null), location);
+
+    /// <summary>Adds an edge to a body, and evaluates the body unless that was done for an equal context.</summary>
+    public CallNode Enter(CallingContext context, CallScope scope)
+    {
+        var usage = _usages.GetOrNew(context.Body);
+        var caller = scope.Node.Context;
+        context = context with
+        {
+            StartupCondition = scope.IsStartup ? scope.FullCondition : null,
+            IsFilter = scope.IsFilter || (caller is { IsFilter: true, This: Instance self } && self.Equals(context.This)),
+        };
+        if (!_nodes.TryGetValue(context, out var node))
+        {
+            context = Widening.Widen(context, usage.Contexts, usage.Activations, scope);
+            if (!_nodes.TryGetValue(context, out node))
+            {
+                _nodes.Add(context, node = new(++_nodeCount, context));
+                usage.Contexts++;
+                Schedule(node, usage);
+            }
+        }
+
+        // Most callees have no edges, and neither the exception flow nor the memory needs an edge to them.
+        if (node.Edges.Count > 0 || usage.Activations > 0 || _deferred.Count > 0)
+        {
+            scope.AddEdge(node);
+        }
+
+        return node;
+    }
+
+    /// <summary>Runs a function while new objects count as singletons, or while they do not.</summary>
+    public Value CreateObjects(bool areSingletons, Func<Value> create)
+    {
+        var outer = IsCreatingSingleton;
+        IsCreatingSingleton = areSingletons;
+        var result = create();
+        IsCreatingSingleton = outer;
+        return result;
+    }
+
+    /// <summary>Postpones work until <see cref="RunDeferred"/> is called.</summary>
+    public void Defer(Action work) => _deferred.Enqueue(work);
+
+    public void RunDeferred()
+    {
+        while (_deferred.Count > 0)
+        {
+            _deferred.Dequeue()();
+        }
+    }
+
+    /// <summary>Charges steps to the budget. Returns false if it is exhausted.</summary>
+    public bool TrySpend(int steps)
+    {
+        _steps += steps;
+        IsCutOff |= _steps > _maxSteps;
+        return !IsCutOff;
+    }
+
+    private void Schedule(CallNode node, BodyUsage usage)
+    {
+        var context = node.Context!;
+        var scope = new CallScope(this, node, context.Body.Syntax);
+        if (
+            usage.Activations >= InterpreterLimits.Recursion
+            && context.Types?.GetLargestSize() > InterpreterLimits.RecursiveTypeSize
+        )
+        {
+            scope.AddUnresolvedCall("a generic method calls itself with ever larger type arguments");
+        }
+        else if (_depth >= InterpreterLimits.CallDepth)
+        {
+            Defer(() => Evaluate(scope, usage));
+        }
+        else
+        {
+            Evaluate(scope, usage);
+        }
+    }
+
+    private void Evaluate(CallScope scope, BodyUsage usage)
+    {
+        Program.CancellationToken.ThrowIfCancellationRequested();
+        if (Types.Close(scope.Node.Context!.Body.Method?.ContainingType.OriginalDefinition, null) is { } type)
+        {
+            ReachedTypes.Add(type.Definition);
+        }
+
+        usage.Activations++;
+        _depth++;
+        if (!TrySpend(StepsPerNode) || !new BodyInterpreter(this, scope.Node).TryEvaluate())
+        {
+            scope.AddUnresolvedCall("the program's call graph exceeds the analysis limit");
+        }
+
+        _depth--;
+        usage.Activations--;
+    }
+
+    private sealed class BodyUsage
+    {
+        public int Contexts { get; set; }
+
+        /// <summary>How often the body is on the stack.</summary>
+        public int Activations { get; set; }
+    }
+}

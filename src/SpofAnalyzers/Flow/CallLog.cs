@@ -1,0 +1,42 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Library calls with their evaluated arguments, in the order in which they ran.</summary>
+internal sealed class CallLog
+{
+    private readonly Dictionary<string, List<(int Index, Call Call)>> _byName = new(StringComparer.Ordinal);
+    private readonly List<Call> _startup = [];
+    private int _count;
+
+    /// <summary>The names of the methods that are also logged outside of startup code.</summary>
+    public HashSet<string> ObservedNames { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The calls of startup code.</summary>
+    public IReadOnlyList<Call> StartupCalls => _startup;
+
+    /// <summary>Logs a call of startup code or with an observed name. Returns the call with its path condition.</summary>
+    public Call Add(Call call, CallScope scope)
+    {
+        if (call.Kind == CallKind.Get || !(scope.IsStartup || ObservedNames.Contains(call.Name)))
+        {
+            return call;
+        }
+
+        call = call with { Condition = scope.FullCondition };
+        _byName.GetOrNew(call.Name).Add((_count++, call));
+        if (scope.IsStartup)
+        {
+            _startup.Add(call);
+        }
+
+        return call;
+    }
+
+    /// <summary>Returns the calls of members with some names. A property is listed for each assignment.</summary>
+    public IReadOnlyList<Call> Find(params IEnumerable<string> names) =>
+        [
+            .. names
+                .SelectMany(name => _byName.TryGetValue(name, out var calls) ? calls : [])
+                .OrderBy(entry => entry.Index)
+                .Select(entry => entry.Call),
+        ];
+}

@@ -1,0 +1,130 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>The place from which calls are made. It supplies the path condition and receives the call-graph edges.</summary>
+/// <param name="Graph">The call graph.</param>
+/// <param name="Node">The caller.</param>
+/// <param name="Location">The source location of the edges.</param>
+internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Location)
+{
+    /// <summary>The list that receives edges; null to evaluate code without attributing its calls to the caller.</summary>
+    public List<CallEdge>? Edges { get; init; } = Node.Edges;
+
+    /// <summary>The path condition within the caller.</summary>
+    public Condition Condition { get; init; } = Condition.True;
+
+    /// <inheritdoc cref="CallingContext.StartupCondition"/>
+    public Condition? StartupCondition { get; init; } = Node.Context?.StartupCondition;
+
+    /// <summary>True if callees run as middleware or filters.</summary>
+    public bool IsFilter { get; init; }
+
+    /// <summary>True if the code runs on only some paths through the caller.</summary>
+    public bool IsConditional { get; init; }
+
+    /// <summary>Identifies the iteration of an unrolled loop; 0 elsewhere.</summary>
+    public int Iteration { get; init; }
+
+    public FlowPoint? Point { get; init; }
+
+    public CallMode Mode { get; init; }
+
+    public Need Limit { get; init; } = Need.Hard;
+
+    public string? Reason { get; init; }
+
+    public bool IsStartup => StartupCondition is not null;
+
+    /// <summary>The path condition, including that of the callers in startup code.</summary>
+    public Condition FullCondition => StartupCondition?.And(Condition) ?? Condition;
+
+    public TypeTable Types => Graph.Types;
+
+    public CallScope When(Condition condition) => condition.IsTrue ? this : this with { Condition = Condition.And(condition) };
+
+    public CallScope LimitTo(Need limit, string reason) => limit < Limit ? this with { Limit = limit, Reason = reason } : this;
+
+    /// <summary>Returns the scope for code that a library runs on behalf of the caller.</summary>
+    public CallScope AsCallback() => Mode == CallMode.Direct ? this with { Mode = CallMode.Callback } : this;
+
+    /// <summary>Evaluates a function for each alternative of a value, under the condition of that alternative.</summary>
+    public Value ForEach(Value value, Func<Value, CallScope, Value> evaluate)
+    {
+        if (value is not Union union)
+        {
+            return evaluate(value, this);
+        }
+
+        // The caller has tested for null, or it fails for a reason that is not an outage.
+        var results = new List<Option>();
+        foreach (var option in union.Options.Where(option => option.Value != Value.Null))
+        {
+            if (When(option.Condition) is { Condition.IsFalse: false } scope)
+            {
+                results.Add(option with { Value = evaluate(option.Value, scope) });
+            }
+        }
+
+        return Union.Create(results);
+    }
+
+    /// <summary>Invokes a delegate.</summary>
+    public Value Invoke(Value function, params Value[] arguments) => Graph.Dispatcher.Invoke(function, arguments, this);
+
+    /// <summary>Calls the source methods of an object that have a name. Their parameters are supplied by a function.</summary>
+    public Value CallByName(Value receiver, string name, Func<IParameterSymbol, ClosedType?, Value>? getArgument = null) =>
+        ForEach(receiver, (option, scope) =>
+        {
+            var methods = option is Instance { Type: { } type } ? MemberLookup.FindByName(type, name) : [];
+            return Union.Create([
+                .. methods.Select(method => new Option(scope.CallMethod(option, method, getArgument), Condition.True)),
+            ]);
+        });
+
+    /// <summary>Calls a method without virtual dispatch. Its parameters are supplied by a function, or they are unknown.</summary>
+    public Value CallMethod(Value receiver, ClosedMethod method, Func<IParameterSymbol, ClosedType?, Value>? getArgument = null)
+    {
+        if (Graph.Program.GetBody(method.Method) is not { } body)
+        {
+            return Value.Unknown;
+        }
+
+        var arguments = method.Method.Parameters.Select(parameter =>
+            getArgument?.Invoke(parameter, Types.Close(parameter.Type, method.Owner.Bindings)) ?? Value.Unknown
+        );
+        return Graph.Enter(new(body, receiver, method.Owner.Bindings, new(arguments)), this).Result;
+    }
+
+    /// <summary>Returns the object that a call creates. Evaluating the call again yields the same object.</summary>
+    public Instance Allocate(Call call, ClosedType? type, bool isExact) =>
+        Node.Allocations.GetOrAdd((call.Syntax, type?.Id + call.Name, Iteration), _ => new(type)
+            {
+                IsExact = isExact,
+                IsSingleton = Graph.IsCreatingSingleton,
+                Creator = Node,
+                CreationCondition = IsStartup ? FullCondition : Condition.True,
+            });
+
+    public void AddEdge(CallNode callee) => Add(CreateEdge() with { Callee = callee });
+
+    public void AddRemoteCall(RemoteCall call) => Add(CreateEdge() with { Remote = call });
+
+    /// <summary>Records that a call could not be followed, so that its dependencies are unknown.</summary>
+    public void AddUnresolvedCall(string reason) => Add(CreateEdge() with { Reason = reason });
+
+    private CallEdge CreateEdge() =>
+        new(Location, Condition)
+        {
+            Point = Point,
+            Mode = Mode,
+            Limit = Limit,
+            Reason = Reason,
+        };
+
+    private void Add(CallEdge edge)
+    {
+        if (!Condition.IsFalse)
+        {
+            Edges?.Add(edge);
+        }
+    }
+}

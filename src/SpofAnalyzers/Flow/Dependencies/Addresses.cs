@@ -1,0 +1,125 @@
+using System.Text.RegularExpressions;
+
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Finds the part of a value that names a server.</summary>
+internal static class Addresses
+{
+    private static readonly Regex BeforeHost = new(
+        @"(//|@|\b(Host|Server|Data ?Source|Endpoint|Address)\s*=\s*(tcp:)?)$",
+        RegexOptions.IgnoreCase
+    );
+
+    private static readonly string[] Members =
+    [
+        "Host",
+        "HostName",
+        "Server",
+        "DataSource",
+        "Address",
+        "BaseAddress",
+        "Uri",
+        "ConnectionString",
+    ];
+
+    /// <summary>Returns true for a property through which a client receives its address.</summary>
+    public static bool IsAddressMember(string name) => Members.Contains(name);
+
+    /// <summary>Returns the settings and literals that a value can name a server by, with their conditions.</summary>
+    public static IReadOnlyList<Option> Find(Value? value) =>
+        [
+            .. from option in TextIntrinsics.RemoveDefaults(value ?? Value.Unknown).GetOptions()
+            let address = FindSingle(option.Value)
+            where address is not null
+            select option with
+            {
+                Value = address,
+            },
+        ];
+
+    /// <summary>Returns the address that a builder or options object of a library was given; null if it has none.</summary>
+    public static Value? FindInObject(Value value) =>
+        value is Instance instance
+            ? Members
+                .Select(instance.FindMember)
+                .OfType<Value>()
+                .Select(RemoveUnassigned)
+                .FirstOrDefault(member => Find(member).Count > 0)
+            : null;
+
+    /// <summary>Returns true if a dependency of the facts has an address.</summary>
+    public static bool Matches(RemoteDependency dependency, Value address)
+    {
+        if (address is not Setting setting)
+        {
+            return GetHosts(address, dependency.Server)
+                .Any(host => dependency.Addresses.Contains(host, StringComparer.OrdinalIgnoreCase));
+        }
+
+        var key = ConfigurationKey.Normalize(setting.Key) + ":";
+        return dependency
+            .Addresses.Select(known => ConfigurationKey.Normalize(known) + ":")
+            .Any(known =>
+                known.StartsWith(key, StringComparison.OrdinalIgnoreCase)
+                || key.StartsWith(known, StringComparison.OrdinalIgnoreCase)
+            );
+    }
+
+    public static IEnumerable<string> GetHosts(Value address, Server server) =>
+        address.AsString is { } text ? EndpointParser.Parse(text, server.Text).Endpoints.Select(endpoint => endpoint.Host) : [];
+
+    public static AddressFact ToFact(Value address, Location location) =>
+        address switch
+        {
+            Setting { IsEnvironmentVariable: true } variable => new()
+            {
+                Source = AddressSource.EnvironmentVariable,
+                Key = variable.Key,
+                Location = location,
+            },
+            Setting setting => new()
+            {
+                Source = AddressSource.ConfigurationKey,
+                Key = setting.Key,
+                Location = location,
+            },
+            _ => new()
+            {
+                Source = AddressSource.Literal,
+                Text = address.AsString,
+                Location = location,
+            },
+        };
+
+    private static Value RemoveUnassigned(Value value) =>
+        Union.Create(value.GetOptions().Where(option => option.Value != Value.Unassigned));
+
+    private static Value? FindSingle(Value value) =>
+        value switch
+        {
+            Setting { Key.Length: > 0 } or Constant { Content: string { Length: > 0 } } => value,
+            TextValue text => FindInText(text.Parts),
+            Instance { Type.IsSource: false } instance => Find(
+                FindInObject(instance) ?? instance.Origin?.Values.FirstOrDefault(argument => argument is not Instance)
+            )
+                is [var only]
+                ? only.Value
+                : null,
+            _ => null,
+        };
+
+    private static Value? FindInText(ValueList<Value> parts)
+    {
+        for (var index = parts.Count - 1; index > 0; index--)
+        {
+            if (parts[index - 1].AsString is { } before && BeforeHost.IsMatch(before))
+            {
+                return parts[index] as Setting;
+            }
+        }
+
+        // A literal start names the host only if the host ends in it.
+        var endsHost = parts[0].AsString is { } start && (start.Split('/').Length > 3 || start.Contains(';'));
+        return endsHost ? parts[0] : parts[0] as Setting;
+    }
+}

@@ -1,0 +1,345 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>
+/// Joins the value flow with the facts. The facts know where clients are created and what they are; the value flow knows which
+/// client a call uses, under which settings it is created, and addresses that only the calling context shows.
+/// </summary>
+internal sealed class DependencyTable
+{
+    private const string SeveralReason = "the code may use any of several connections";
+
+    private readonly ILookup<(SyntaxTree?, int), RemoteDependency> _byCreation;
+    private readonly ILookup<(SyntaxTree?, int), (RemoteDependency Dependency, int End)> _byCall;
+    private readonly ILookup<string, RemoteDependency> _byType;
+    private readonly Dictionary<string, ClosedType> _aliases = new(StringComparer.Ordinal);
+    private readonly Dictionary<(ClosedType, Value?), Connection?> _typeConnections = [];
+    private readonly Dictionary<string, RemoteDependency> _added = new(StringComparer.Ordinal);
+    private readonly Dictionary<Connection, IReadOnlyList<Target>> _targets = [];
+    private readonly List<Connection> _created = [];
+    private readonly string _idPrefix;
+
+    /// <param name="dependencies">The dependencies that the facts have found.</param>
+    /// <param name="models">The library models.</param>
+    /// <param name="idPrefix">The start of the ID of a dependency that only the value flow finds.</param>
+    public DependencyTable(IReadOnlyList<RemoteDependency> dependencies, LibraryModels models, string idPrefix = "")
+    {
+        Declared = dependencies;
+        Models = models;
+        _idPrefix = idPrefix;
+        _byCreation = dependencies.ToLookup(dependency =>
+            (dependency.CreatedAt.SourceTree, dependency.CreatedAt.SourceSpan.Start)
+        );
+        _byCall = dependencies
+            .SelectMany(dependency => dependency.Calls, (dependency, call) => (dependency, call))
+            .ToLookup(
+                pair => (pair.call.SourceTree, pair.call.SourceSpan.Start),
+                pair => (pair.dependency, pair.call.SourceSpan.End)
+            );
+        _byType = dependencies
+            .SelectMany(dependency => dependency.TypeNames, (dependency, name) => (dependency, name))
+            .ToLookup(pair => pair.name, pair => pair.dependency, StringComparer.Ordinal);
+    }
+
+    public IReadOnlyList<RemoteDependency> Declared { get; }
+
+    public LibraryModels Models { get; }
+
+    /// <summary>The dependencies that the value flow has added.</summary>
+    public IEnumerable<RemoteDependency> Added => _added.Values;
+
+    /// <summary>Returns the dependencies whose client a call creates or registers.</summary>
+    public IReadOnlyList<RemoteDependency> FindCreatedBy(Call call) =>
+        call.Kind is CallKind.Method or CallKind.Construction
+        && _byCreation.Contains((call.Syntax.SyntaxTree, call.NameSyntax.SpanStart))
+            ? [.. _byCreation[(call.Syntax.SyntaxTree, call.NameSyntax.SpanStart)]]
+            : Array.Empty<RemoteDependency>();
+
+    /// <summary>Returns the dependencies to which the facts attribute a call.</summary>
+    public IReadOnlyList<RemoteDependency> FindCalledBy(SyntaxNode site)
+    {
+        if (site is not InvocationExpressionSyntax || _byCall.Count == 0)
+        {
+            return Array.Empty<RemoteDependency>();
+        }
+
+        // All calls of a chain start at one position.
+        var name = new Call(CallKind.Method, "", site).NameSyntax;
+        var byName = name == site ? [] : _byCall[(site.SyntaxTree, name.SpanStart)];
+        var bySpan = _byCall[(site.SyntaxTree, site.SpanStart)].Where(call => call.End == site.Span.End);
+        return [.. byName.Concat(bySpan).Select(call => call.Dependency).Distinct()];
+    }
+
+    /// <summary>Records that the creation of a client was evaluated.</summary>
+    public void AddCreation(Connection connection) => _created.Add(connection);
+
+    /// <summary>Returns the connection that a call has created; null if it creates none.</summary>
+    public Connection? FindCreation(Call call) => _created.Find(connection => connection.Creation == call);
+
+    /// <summary>Declares that some library types call the server of another type, as a user manager calls that of its context.</summary>
+    public void AddAlias(IEnumerable<string> typeNames, ClosedType target)
+    {
+        foreach (var name in typeNames)
+        {
+            _aliases[name] = target;
+        }
+
+        _typeConnections.Clear();
+    }
+
+    /// <summary>Returns the connection of a client of which only the type is known; null if the type is not a client.</summary>
+    public Connection? FindByType(ClosedType type, Value? key = null) =>
+        _typeConnections.GetOrAdd((type, key), _ => CreateForType(type, key));
+
+    /// <summary>Returns the dependencies that a remote call can reach.</summary>
+    public IReadOnlyList<Target> GetTargets(RemoteCall call) =>
+        call.Connection is { Server.IsWeb: true, Resolve: null }
+        && call.Connection.Candidates.All(candidate => candidate.Library is null)
+            ? GetHttpTargets(call)
+            : GetTargets(call.Connection);
+
+    /// <summary>Returns the dependencies of the brokers that the program configures.</summary>
+    public IReadOnlyList<Target> GetBrokers(Server? server = null) =>
+        Choose(
+            [.. Declared.Where(dependency => server is null ? dependency.IsBroker : dependency.Server == server)],
+            null,
+            "the messages may come from any of several brokers"
+        );
+
+    /// <summary>Returns the dependencies of a connection.</summary>
+    public IReadOnlyList<Target> GetTargets(Connection connection) =>
+        _targets.GetOrAdd(connection, _ =>
+            connection.Resolve?.Invoke()
+            ?? (connection.ServiceType is { } type ? GetTargetsOfType(connection, type) : Refine(connection))
+        );
+
+    /// <summary>Adds a dependency that the facts do not have. Returns the existing one if its ID is taken.</summary>
+    public RemoteDependency Add(RemoteDependency dependency) => _added.GetOrAdd(dependency.Id, _ => dependency);
+
+    private static string DescribeAddress(RemoteDependency dependency) =>
+        dependency.Addresses.Count == 0
+            ? dependency.Id
+            : $"{dependency.Server} {string.Join(" ", dependency.Addresses)}".ToLowerInvariant();
+
+    /// <summary>Makes targets with different addresses exclusive, unless their conditions already are.</summary>
+    private static List<Target> MakeExclusive(List<Target> targets, string reason)
+    {
+        var groups = targets.GroupBy(target => DescribeAddress(target.Dependency)).ToList();
+        var conditions = groups.ConvertAll(group => group.Aggregate(Condition.False, (any, target) => any.Or(target.Condition)));
+        var overlaps = conditions
+            .Where((condition, index) => conditions.Take(index).Any(other => !other.And(condition).IsFalse))
+            .Any();
+        if (!overlaps)
+        {
+            return targets;
+        }
+
+        var choices = Condition.CreateChoice(string.Join("|", groups.Select(group => group.Key)), groups.Count, reason);
+        return
+        [
+            .. groups.SelectMany(
+                (group, index) => group.Select(target => target with { Condition = target.Condition.And(choices[index]) })
+            ),
+        ];
+    }
+
+    private static IEnumerable<ClosedType> GetConfiguredTypes(Connection created) =>
+        created.Creation!.GetChain().SelectMany(call => call.TypeArguments);
+
+    private static Value? GetServiceKey(Connection created) =>
+        created.Creation!.Name.Contains("Keyed") ? created.Creation[0] : null;
+
+    private Connection? CreateForType(ClosedType type, Value? key)
+    {
+        // A source class is a client through its base classes. An interface can have the name of another library's client.
+        var related = type.IsSource
+            ? type.Supertypes.Where(supertype => supertype == type || !supertype.IsInterface)
+            : type.Supertypes;
+        if (
+            related.FirstOrDefault(supertype => !supertype.IsSource && _aliases.ContainsKey(supertype.Name)) is { } aliased
+            && _aliases[aliased.Name] != type
+        )
+        {
+            return FindByType(_aliases[aliased.Name]);
+        }
+
+        var isContext = type.FindLibraryType("DbContext") is not null;
+        List<RemoteDependency> candidates =
+        [
+            .. related
+                .SelectMany(supertype =>
+                    _byType[supertype.Name].Where(dependency => !(supertype.IsSource && dependency.HasLibraryTypes))
+                )
+                .Distinct(),
+        ];
+        if (candidates.Count == 0 && !type.IsSource && (isContext || type.Name is "DbSet" or "DatabaseFacade"))
+        {
+            candidates.AddRange(Declared.Where(dependency => dependency.IsContext));
+        }
+
+        if (type.Name == "HttpClient" && !type.IsSource)
+        {
+            return new([]) { ServiceType = type, Server = Server.Http };
+        }
+
+        return candidates.Count > 0 || isContext ? new(candidates) { ServiceType = type, ServiceKey = key } : null;
+    }
+
+    private List<Target> GetTargetsOfType(Connection connection, ClosedType type)
+    {
+        // The registration of a context names its class, even if a generic helper makes it.
+        var configured = _created.FindAll(created =>
+            type.IsSource && GetConfiguredTypes(created).Any(owner => owner.IsSource && owner.IsSubtypeOf(type))
+        );
+        if (configured.Count > 0)
+        {
+            return MakeExclusive([.. configured.SelectMany(GetConditionalTargets)], SeveralReason);
+        }
+
+        var candidates = connection.Candidates;
+        if (candidates.Count == 0 && connection.IsContext)
+        {
+            // A framework registers the context, for example through options that apply to all contexts.
+            candidates =
+            [
+                .. Declared.Where(dependency =>
+                    dependency.IsContext
+                    && !_created.Exists(created =>
+                        created.Candidates.Contains(dependency) && GetConfiguredTypes(created).Any(owner => owner.IsSource)
+                    )
+                ),
+            ];
+        }
+
+        return Choose(candidates, connection.ServiceKey, SeveralReason);
+    }
+
+    /// <summary>Prefers the candidates whose creation was evaluated, and among those the ones that startup code registers.</summary>
+    private List<Target> Choose(IReadOnlyList<RemoteDependency> candidates, Value? key, string reason)
+    {
+        var created = _created.FindAll(connection => connection.Candidates.Any(candidates.Contains));
+        created = Prefer(created, connection => Equals(GetServiceKey(connection), key));
+        created = Prefer(created, connection => ClientIntrinsics.IsRegistration(connection.Creation!));
+        var targets =
+            created.Count > 0
+                ? created.SelectMany(GetConditionalTargets)
+                : candidates.Select(candidate => new Target(candidate, Condition.True));
+        return MakeExclusive([.. targets.Distinct()], reason);
+
+        static List<Connection> Prefer(List<Connection> all, Predicate<Connection> isPreferred) =>
+            all.Exists(isPreferred) ? all.FindAll(isPreferred) : all;
+    }
+
+    private IEnumerable<Target> GetConditionalTargets(Connection created) =>
+        GetTargets(created).Select(target => target with { Condition = target.Condition.And(created.Creation!.Condition) });
+
+    private List<Target> Refine(Connection connection)
+    {
+        var addresses = Addresses.Find(connection.Address);
+        if (addresses.Count == 0)
+        {
+            return [.. connection.Candidates.Take(1).Select(candidate => new Target(candidate, Condition.True))];
+        }
+
+        var site = connection.Creation?.NameSyntax;
+        return
+        [
+            .. addresses.Select(address => new Target(
+                Refine(connection.Candidates, address.Value, connection.Server!, site),
+                address.Condition
+            )),
+        ];
+    }
+
+    /// <summary>Returns the candidate with an address, or a copy of the first candidate that has it.</summary>
+    private RemoteDependency Refine(IReadOnlyList<RemoteDependency> candidates, Value address, Server server, SyntaxNode? site)
+    {
+        if (candidates.FirstOrDefault(candidate => Addresses.Matches(candidate, address)) is { } match)
+        {
+            return match;
+        }
+
+        var template = candidates.Count > 0 ? candidates[0] : null;
+        string[] names = address is Setting setting ? [setting.Key] : [.. Addresses.GetHosts(address, server)];
+        if (template is not null && (names.Length == 0 || (address is not Setting && template.Addresses.Count > 0)))
+        {
+            return template;
+        }
+
+        var source = template ?? CreateUndeclared(server, site!);
+        return Add(
+            source with
+            {
+                Id = names.Length == 0 ? source.Id : $"{source.Id}@{string.Join(",", names)}",
+                Template = template,
+                Addresses = names,
+                Address = names.Length == 0 ? source.Address : Addresses.ToFact(address, site?.GetLocation() ?? source.CreatedAt),
+            }
+        );
+    }
+
+    private RemoteDependency CreateUndeclared(Server server, SyntaxNode site)
+    {
+        var owner = site.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText ?? "Program";
+        return new($"{_idPrefix}{owner}@{server.Name}", server, site.GetLocation())
+        {
+            Address = AddressFact.Unknown("neither the call nor its client specifies an address", site.GetLocation()),
+        };
+    }
+
+    private List<Target> GetHttpTargets(RemoteCall call)
+    {
+        var connection = call.Connection;
+        var called = FindCalledBy(call.Site);
+        var hasBaseAddress =
+            Addresses.Find(connection.Address).Count > 0 || connection.Candidates.Any(candidate => candidate.Addresses.Count > 0);
+
+        // A setting at the start of a URL can be a relative path, unless the facts know its value or the client has no address.
+        var absolute = Addresses
+            .Find(call.Url)
+            .Where(url =>
+                url.Value.AsString?.Contains("://")
+                ?? (!hasBaseAddress || called.Any(known => Addresses.Matches(known, url.Value)))
+            )
+            .ToList();
+        if (absolute.Count > 0)
+        {
+            IReadOnlyList<RemoteDependency> candidates = [.. called, .. connection.Candidates];
+            return absolute.ConvertAll(url => new Target(
+                Refine(candidates, url.Value, connection.Server!, call.Site),
+                url.Condition
+            ));
+        }
+
+        if (connection.ServiceType is null && Addresses.Find(connection.Address) is [_, ..] addresses)
+        {
+            IReadOnlyList<RemoteDependency> candidates = [.. connection.Candidates, .. called];
+            var own = addresses.Select(address => new Target(
+                Refine(candidates, address.Value, connection.Server!, connection.Creation?.NameSyntax ?? call.Site),
+                address.Condition
+            ));
+            return [.. own.SelectMany(target => WithHedgedHosts(target, called))];
+        }
+
+        var agreed = called.Intersect(connection.Candidates).ToList();
+        if (agreed.Count > 0 || called.Count > 0 && !hasBaseAddress)
+        {
+            var targets = (agreed.Count > 0 ? agreed : called)
+                .Select(dependency => new Target(dependency, Condition.True))
+                .ToList();
+            return targets.Select(target => target.Dependency.CreatedAt).Distinct().Count() == 1
+                ? targets
+                : MakeExclusive(targets, SeveralReason);
+        }
+
+        return connection.Candidates.Count > 0
+            ? [.. GetTargets(connection)]
+            : [new(Add(CreateUndeclared(connection.Server!, call.Site)), Condition.True)];
+    }
+
+    /// <summary>A hedging handler sends one call to several hosts, for which the facts have one dependency each.</summary>
+    private static IEnumerable<Target> WithHedgedHosts(Target target, IReadOnlyList<RemoteDependency> called)
+    {
+        var siblings = called.Where(other => other.CreatedAt == target.Dependency.CreatedAt).ToList();
+        return siblings.Count > 1 ? siblings.Select(other => target with { Dependency = other }) : [target];
+    }
+}

@@ -1,0 +1,52 @@
+using System.Text;
+
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Builds the names of routes, such as <c>GET /orders/{id}</c>.</summary>
+internal static class RouteNames
+{
+    public const string HandlerQuery = "?handler=";
+
+    /// <summary>Joins two templates with one slash between them and one before.</summary>
+    public static string Join(string first, string second) =>
+        "/" + string.Join("/", new[] { first.Trim('/'), second.Trim('/') }.Where(part => part.Length > 0));
+
+    public static string RemoveSuffix(string name, string suffix) =>
+        name.Length > suffix.Length && name.EndsWith(suffix, StringComparison.Ordinal)
+            ? name.Substring(0, name.Length - suffix.Length)
+            : name;
+
+    /// <summary>Removes what can be a secret: segments that are not words, the query, and the defaults and arguments of parameters.</summary>
+    public static string Redact(string name)
+    {
+        var end = name.IndexOf(HandlerQuery, StringComparison.Ordinal);
+        var segments = (end < 0 ? name : name.Substring(0, end)).Split('/');
+        var followsKeyword = false;
+        for (var index = 1; index < segments.Length; index++)
+        {
+            var segment = segments[index];
+            segments[index] = RedactSegment(segment, followsKeyword);
+            followsKeyword |= PathText.PrecedesKey(segment);
+        }
+
+        var handler = end < 0 ? "" : HandlerQuery + RedactSegment(name.Substring(end + HandlerQuery.Length), followsKeyword);
+        return string.Join("/", segments) + handler;
+    }
+
+    private static string RedactSegment(string segment, bool followsKeyword)
+    {
+        var shown = new StringBuilder();
+        var position = 0;
+        for (var open = segment.IndexOf('{'); open >= 0; open = segment.IndexOf('{', position))
+        {
+            var end = segment.IndexOfAny(['}', '(', '='], open);
+            shown.Append(PathText.RedactRouteSegment(segment.Substring(position, open - position), followsKeyword));
+            shown.Append(segment, open, end < 0 ? 1 : end - open).Append('}');
+
+            // After an argument or a default, it is not known where the parameter ends.
+            position = end >= 0 && segment[end] == '}' ? end + 1 : segment.Length;
+        }
+
+        return shown.Append(PathText.RedactRouteSegment(segment.Substring(position), followsKeyword)).ToString();
+    }
+}

@@ -1,0 +1,375 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>
+/// Propagates the failure of each remote call up the call graph. Where a body can handle a failure, a failure pass of the
+/// interpreter shows whether it throws, returns an error, or continues with a fallback.
+/// </summary>
+internal sealed class ExceptionFlow(CallGraph graph)
+{
+    public const string FallbackReason = "it is called only after another call has failed";
+
+    private const string UndecidedReason =
+        "a handler catches its failure, and the code does not show whether the work then fails";
+
+    private static readonly Dictionary<Outage, OutageDetails> None = [];
+
+    private readonly Dictionary<CallNode, Dictionary<Outage, OutageDetails>> _outages = [];
+    private readonly Dictionary<(FlowPoint, CallNode, RemoteDependency?, Value), IReadOnlyList<Outcome>> _outcomes = [];
+    private readonly Dictionary<RemoteDependency, Thrown> _exceptions = [];
+    private int _depth;
+
+    /// <summary>Returns how a node ends for each dependency that it reaches.</summary>
+    public IReadOnlyDictionary<Outage, OutageDetails> GetOutages(CallNode node)
+    {
+        if (!_outages.ContainsKey(node))
+        {
+            Solve(node);
+        }
+
+        return _outages[node];
+    }
+
+    /// <summary>Returns how a body ends if one of its calls throws or returns a value.</summary>
+    /// <param name="node">The body in its calling context.</param>
+    /// <param name="point">The call.</param>
+    /// <param name="effect">A <see cref="Thrown"/> exception, or the result of the call.</param>
+    /// <param name="dependency">The dependency whose later calls fail too; null if only this call fails.</param>
+    public IReadOnlyList<Outcome> Continue(CallNode node, FlowPoint point, Value effect, RemoteDependency? dependency)
+    {
+        if (PassesThrough(point, effect))
+        {
+            return [new(Leave(node, (effect as Faulted)?.Exception ?? (Thrown)effect), Condition.True)];
+        }
+
+        var key = (point, node, dependency, effect);
+        if (_outcomes.TryGetValue(key, out var known))
+        {
+            return known;
+        }
+
+        var scenario = new FailureScenario(point, effect, edges => FindEffect(edges, dependency));
+        _depth++;
+        var isComplete = _depth < InterpreterLimits.CallDepth && new BodyInterpreter(graph, node, scenario).TryEvaluate();
+        _depth--;
+        scenario.UnknownReason ??= isComplete ? null : "the program's call graph exceeds the analysis limit";
+        return _outcomes[key] = [.. Classify(node, scenario).Where(outcome => !outcome.Condition.IsFalse)];
+    }
+
+    /// <summary>Returns true if no handler can see a failure, so that no failure pass is needed.</summary>
+    private static bool PassesThrough(FlowPoint point, Value effect)
+    {
+        var isAwaited = point.Operation.Parent is IAwaitOperation;
+        return (effect is Thrown || (effect is Faulted && isAwaited)) && !BodyInterpreter.GetHandlers(point.Block).Any();
+    }
+
+    private static Value Leave(CallNode node, Thrown exception)
+    {
+        exception = exception with { IsCausedByOutage = true };
+        return node.Context!.Body.DefersExceptions ? new Faulted(exception) : exception;
+    }
+
+    private static bool IsCausedByOutage(Value exit) =>
+        exit switch
+        {
+            Thrown thrown => thrown.IsCausedByOutage,
+            ErrorValue error => error.IsCausedByOutage,
+            _ => true,
+        };
+
+    private static Condition GetSettings(IEnumerable<Option> exits) =>
+        exits.Aggregate(Condition.False, (any, exit) => any.Or(exit.Condition.GetPossibleSettings()));
+
+    /// <summary>
+    /// The work fails if no path continues. Errors that have other causes, such as invalid input, do not count against a path
+    /// that does continue.
+    /// </summary>
+    private static IEnumerable<Outcome> Classify(CallNode node, FailureScenario scenario)
+    {
+        if (scenario.UnknownReason is { } reason)
+        {
+            return [new(new ErrorValue(IsCausedByOutage: true), Condition.True) { UnknownReason = reason }];
+        }
+
+        var exits = scenario
+            .Exits.SelectMany(
+                exit => exit.Value.GetOptions(),
+                (exit, inner) => inner with { Condition = exit.Condition.And(inner.Condition) }
+            )
+            .Where(exit => !exit.Condition.IsFalse)
+            .ToLookup(exit => ResultIntrinsics.IsError(exit.Value));
+        var caused = exits[true].Where(exit => IsCausedByOutage(exit.Value)).ToList();
+        var continues =
+            scenario.Exits.Count == 0 && node.Context!.This is Instance { IsWorker: true }
+                ? Condition.True
+                : GetSettings(exits[false]);
+        var mayFail = GetSettings(caused);
+        var failure = caused.Concat(exits[true]).Select(exit => exit.Value).FirstOrDefault() switch
+        {
+            Thrown thrown => Leave(node, thrown),
+            ErrorValue => new ErrorValue(IsCausedByOutage: true),
+            null => Leave(node, new(ValueList<ClosedType>.Empty, IsOutage: false)),
+            var result => MarkAsFailureResult(result),
+        };
+        return
+        [
+            new(failure, continues.Not()),
+            new(failure, continues.And(mayFail)) { UnknownReason = scenario.IsAbandoned ? null : UndecidedReason },
+            new(scenario.IsAbandoned ? Outage.Abandoned : GetFallback(exits[false]), continues.And(mayFail.Not())),
+        ];
+    }
+
+    /// <summary>Returns the value that callers receive, if they can test it.</summary>
+    private static Value GetFallback(IEnumerable<Option> exits) =>
+        exits.Select(exit => exit.Value).Distinct().ToList() switch
+        {
+            [Constant or EnumMember] only => only[0],
+            [
+                Instance { Type.IsSource: true, IsPlaceholder: false, IsPinned: false }
+                or Instance { Type.Symbol.IsTupleType: true },
+            ] only => MarkAsFailureResult(only[0]),
+            _ => Outage.Handled,
+        };
+
+    private static Value MarkAsFailureResult(Value result)
+    {
+        (result as Instance)?.IsFailureResult = true;
+        return result;
+    }
+
+    /// <summary>Computes the outages of all nodes that one reaches, callees first. Recursion is iterated until nothing changes.</summary>
+    private void Solve(CallNode root)
+    {
+        var order = SortCalleesFirst(root, out var hasCycles);
+        var changed = new HashSet<CallNode>();
+        var isFirstPass = true;
+        while (isFirstPass || (hasCycles && changed.Count > 0))
+        {
+            var previous = changed;
+            changed = [];
+            foreach (var node in order)
+            {
+                graph.Program.CancellationToken.ThrowIfCancellationRequested();
+                var isStale =
+                    isFirstPass
+                    || node.Edges.Exists(edge =>
+                        edge.Callee is { } callee && (previous.Contains(callee) || changed.Contains(callee))
+                    );
+                if (isStale && Update(node))
+                {
+                    changed.Add(node);
+                }
+            }
+
+            isFirstPass = false;
+        }
+    }
+
+    private List<CallNode> SortCalleesFirst(CallNode root, out bool hasCycles)
+    {
+        var order = new List<CallNode>();
+        var active = new HashSet<CallNode> { root };
+        var stack = new Stack<(CallNode Node, int Next)>([(root, 0)]);
+        _outages[root] = None;
+        hasCycles = false;
+        while (stack.Count > 0)
+        {
+            var (node, next) = stack.Pop();
+            if (next == node.Edges.Count)
+            {
+                active.Remove(node);
+                order.Add(node);
+                continue;
+            }
+
+            stack.Push((node, next + 1));
+            if (node.Edges[next].Callee is { } callee)
+            {
+                hasCycles |= active.Contains(callee);
+                if (!_outages.ContainsKey(callee))
+                {
+                    _outages[callee] = None;
+                    active.Add(callee);
+                    stack.Push((callee, 0));
+                }
+            }
+        }
+
+        return order;
+    }
+
+    private bool Update(CallNode node)
+    {
+        var isChanged = false;
+        foreach (var edge in node.Edges.ToList())
+        {
+            foreach (var (outage, details) in GetOutagesAt(edge).ToList())
+            {
+                var outcomes =
+                    edge.Point is null || outage.Limit < Need.Unknown || outage.Effect is Marker
+                        ? [new(outage.Effect, Condition.True)]
+                        : Continue(node, edge.Point, outage.Effect, outage.Dependency);
+                foreach (var outcome in outcomes)
+                {
+                    isChanged |= Add(node, outage, details, outcome);
+                }
+            }
+        }
+
+        return isChanged;
+    }
+
+    private bool Add(CallNode node, Outage outage, OutageDetails details, Outcome outcome)
+    {
+        var condition = details.Condition.And(outcome.Condition);
+        if (node.Context?.StartupCondition is not null)
+        {
+            // A branch that does not start the host is a subcommand. The other branches of startup code depend on its input.
+            condition = condition.Assume(graph.HostCondition).Eliminate(static variable => variable.Kind == VariableKind.Branch);
+        }
+
+        if (outcome.UnknownReason is { } reason && outage.Limit > Need.Unknown)
+        {
+            outage = outage with { Limit = Need.Unknown };
+            details = details with { Reason = reason };
+        }
+
+        outage = outage with { Effect = outage.Limit < Need.Unknown ? Outage.Handled : outcome.Effect };
+        if (_outages[node] == None)
+        {
+            _outages[node] = [];
+        }
+
+        var outages = _outages[node];
+        var merged = outages.TryGetValue(outage, out var known) ? known.Condition.Or(condition) : condition;
+        if (merged.IsFalse || merged.Equals(known?.Condition) || !graph.TrySpend(1) && known is not null)
+        {
+            return false;
+        }
+
+        // An unconditional path is the better evidence. A condition that has become too complex does not replace a known one.
+        merged =
+            known is not null && merged.Equals(Condition.TooComplex) ? known.Condition.GetCertainSettings().Or(merged) : merged;
+        outages[outage] = (known is null || condition.IsTrue ? details : known) with { Condition = merged };
+        return !merged.Equals(known?.Condition);
+    }
+
+    /// <summary>Returns the outages that arrive at the call of an edge, before the caller handles them.</summary>
+    private IEnumerable<(Outage Outage, OutageDetails Details)> GetOutagesAt(CallEdge edge)
+    {
+        var ordinary = edge.Condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? false : null);
+        var fallback = edge
+            .Condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? true : null)
+            .And(ordinary.Not());
+        foreach (var (incoming, details) in GetIncoming(edge))
+        {
+            var outage = incoming with { Effect = Deliver(incoming.Effect, edge) };
+            var path = details with { Path = new(edge.Location, details.Path) };
+            if (edge.Limit < outage.Limit)
+            {
+                outage = outage with { Limit = edge.Limit };
+                path = path with { Reason = edge.Reason };
+            }
+
+            if (!ordinary.IsFalse)
+            {
+                yield return (outage, path with { Condition = ordinary.And(path.Condition) });
+            }
+
+            if (!fallback.IsFalse && outage is { Limit: > Need.Start, Dependency: not null })
+            {
+                yield return (
+                    outage with
+                    {
+                        Limit = Need.Soft,
+                    },
+                    path with
+                    {
+                        Condition = fallback.And(path.Condition),
+                        Reason = FallbackReason,
+                    }
+                );
+            }
+        }
+    }
+
+    private IEnumerable<(Outage, OutageDetails)> GetIncoming(CallEdge edge)
+    {
+        if (edge.Callee is { } callee)
+        {
+            return GetOutages(callee).Select(pair => (pair.Key, pair.Value));
+        }
+
+        if (edge.Remote is not { } remote)
+        {
+            var failure = new Thrown(ValueList<ClosedType>.Empty, IsOutage: true);
+            return [(new(null, edge.Reason, failure, Need.Unknown), new(Condition.True, null, edge.Reason))];
+        }
+
+        return graph
+            .Dependencies.GetTargets(remote)
+            .Select(target =>
+            {
+                Value effect = remote.ReturnsFailure
+                    ? new ErrorValue(IsCausedByOutage: true)
+                    : _exceptions.GetOrAdd(target.Dependency, dependency => ExceptionTypes.Create(dependency, graph));
+                return (
+                    new Outage(target.Dependency, remote.Route, effect, Need.Hard),
+                    new OutageDetails(target.Condition, null, null)
+                );
+            });
+    }
+
+    /// <summary>Returns what the caller observes if the target of an edge ends with an effect.</summary>
+    private Value Deliver(Value effect, CallEdge edge)
+    {
+        if (edge.Mode == CallMode.Background)
+        {
+            return ResultIntrinsics.IsError(effect) ? Outage.Abandoned : AsMarker(effect);
+        }
+
+        if (edge is { Mode: CallMode.Direct, Callee: not null })
+        {
+            return effect;
+        }
+
+        if (((effect as Faulted)?.Exception ?? effect as Thrown) is not { } exception)
+        {
+            return ResultIntrinsics.IsError(effect) ? effect : AsMarker(effect);
+        }
+
+        var operation = edge.Point?.Operation;
+
+        // An unbound method that returns no task can have the suffix "Async", as the rules of a validator do.
+        var defers =
+            operation is not (null or IInvalidOperation { Parent: IExpressionStatementOperation })
+            && TaskIntrinsics.DefersFailure(graph.Types.Close(operation.Type, null), operation.Syntax);
+        return defers && operation is not IPropertyReferenceOperation { Type.Name: not (nameof(Task) or nameof(ValueTask)) }
+            ? new Faulted(exception)
+            : exception;
+
+        static Value AsMarker(Value value) => value as Marker ?? Outage.Handled;
+    }
+
+    /// <summary>Returns the effect on a call that certainly reaches a dependency; null if the call succeeds.</summary>
+    private Value? FindEffect(List<CallEdge> edges, RemoteDependency? dependency) =>
+        edges
+            .SelectMany(GetOutagesAt)
+            .Where(found =>
+                dependency is not null
+                && dependency.Equals(found.Outage.Dependency)
+                && found is { Outage.Limit: Need.Hard, Details.Condition.IsTrue: true }
+            )
+            .Select(found => found.Outage.Effect)
+            .Where(effect => effect is not Marker)
+            .OrderByDescending(ResultIntrinsics.IsError)
+            .FirstOrDefault();
+}
+
+/// <summary>How a body ends after one of its calls has failed.</summary>
+/// <param name="Effect">The effect on its caller; see <see cref="Outage.Effect"/>.</param>
+/// <param name="Condition">The settings under which it ends this way.</param>
+internal sealed record Outcome(Value Effect, Condition Condition)
+{
+    /// <summary>Why it is unknown whether the body has this effect; null if it has.</summary>
+    public string? UnknownReason { get; init; }
+}

@@ -1,0 +1,115 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>A property of the exception of an outage. A server that is unavailable sends no error code.</summary>
+internal sealed record OutageDetail : Value;
+
+/// <summary>Which exceptions an outage causes, and which handlers catch them.</summary>
+internal static class ExceptionTypes
+{
+    private const string WrappedByContext = "System.InvalidOperationException";
+
+    /// <summary>Returns the exception that a call throws if its dependency refuses the connection.</summary>
+    public static Thrown Create(RemoteDependency dependency, CallGraph graph)
+    {
+        IEnumerable<string> names = dependency.Exceptions;
+        if (!names.Any())
+        {
+            var library = dependency.Library is { Exceptions.Length: > 0 } own
+                ? own
+                : graph
+                    .Dependencies.Models.Libraries.Where(other =>
+                        other.Server == dependency.Server && other.Exceptions.Length > 0
+                    )
+                    .OrderBy(other => other.Vendor is not null || other.HasClients)
+                    .FirstOrDefault();
+            names = library?.Exceptions ?? [];
+        }
+
+        var types = names.Select(graph.Types.GetByName).ToList();
+        types = types.Exists(type => !type.IsMissing) ? types.FindAll(type => !type.IsMissing) : types;
+
+        // Entity Framework Core wraps the failures that its provider considers transient.
+        if (dependency.IsContext && types.Count > 0)
+        {
+            types.Add(graph.Types.GetByName(WrappedByContext));
+        }
+
+        return new(new(types), IsOutage: true);
+    }
+
+    /// <summary>Returns whether a handler or a type test matches an exception; null if that is unknown.</summary>
+    public static bool? IsInstanceOf(Thrown thrown, ClosedType? type, CallGraph graph)
+    {
+        if (IsCatchAll(type))
+        {
+            return true;
+        }
+
+        if (thrown.Types.Count == 0)
+        {
+            var isOfOtherLibrary = graph.Dependencies.Models.Libraries.Any(library => library.Exceptions.Any(type!.HasName));
+            return
+                thrown.IsOutage
+                && (type!.IsSource || (type.IsSystem && !IsNetworkException(type)) || (isOfOtherLibrary && !type.IsSystem))
+                ? false
+                : null;
+        }
+
+        var results = thrown.Types.Select(own => Matches(own, type!)).Distinct().ToList();
+        return results is [var only] ? only : null;
+    }
+
+    /// <summary>Returns true for a handler that can catch the outage of some dependency.</summary>
+    public static bool MayCatchOutage(ClosedType? type, CallGraph graph) =>
+        IsCatchAll(type)
+        || IsNetworkException(type!)
+        || type!.Name is "BrokenCircuitException" or "TimeoutRejectedException" or "ApiRequestException"
+        || graph.Dependencies.Models.Libraries.Any(library =>
+            library.Exceptions.Any(name => graph.Types.GetByName(name).IsSubtypeOf(type))
+        );
+
+    public static Value ReadProperty(Thrown thrown, string name) =>
+        name switch
+        {
+            "IsTransient" when thrown.IsOutage => Value.True,
+            "StatusCode" or "Status" or "SqlState" or "Number" or "ErrorCode" when thrown.IsOutage => new OutageDetail(),
+            nameof(Exception.InnerException) => thrown with { Types = ValueList<ClosedType>.Empty },
+            _ => new ErrorValue(thrown.IsCausedByOutage),
+        };
+
+    /// <summary>Returns whether an error code is the one that a client reports for an unavailable server.</summary>
+    public static bool DescribesOutage(Value code) => code is EnumMember { Name: "Unavailable" };
+
+    private static bool IsCatchAll(ClosedType? type) =>
+        type is null or { Symbol.SpecialType: SpecialType.System_Object } or { IsSource: false, Name: nameof(Exception) };
+
+    private static bool IsNetworkException(ClosedType type) =>
+        type
+            is {
+                IsSource: false,
+                Name: "SocketException"
+                    or "IOException"
+                    or "TimeoutException"
+                    or "DbException"
+                    or "SystemException"
+                    or "TaskCanceledException"
+                    or "OperationCanceledException"
+            };
+
+    /// <summary>The base classes of a missing exception are unknown, but its library gives them a common prefix.</summary>
+    private static bool? Matches(ClosedType own, ClosedType caught)
+    {
+        if (own.IsSubtypeOf(caught))
+        {
+            return true;
+        }
+
+        var hasMissingBase = own.Supertypes.Any(type => type.IsMissing);
+        return
+            hasMissingBase
+            && !caught.IsSource
+            && (caught.Name == "DbException" || string.CompareOrdinal(own.Name, 0, caught.Name, 0, 4) == 0)
+            ? null
+            : false;
+    }
+}

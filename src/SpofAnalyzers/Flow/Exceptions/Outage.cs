@@ -1,0 +1,43 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>How a call-graph node ends if a dependency is unavailable.</summary>
+/// <param name="Dependency">The dependency; null for a call that could not be resolved.</param>
+/// <param name="Route">The route of the dependency that is called; null if it is unknown.</param>
+/// <param name="Effect">
+/// A <see cref="Thrown"/> exception, <see cref="Handled"/>, <see cref="Abandoned"/>, or the value that the node returns instead.
+/// </param>
+/// <param name="Limit">The strongest need that the path to the call allows.</param>
+internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value Effect, Need Limit)
+{
+    /// <summary>The node completes, and its caller cannot tell that something has failed.</summary>
+    public static Value Handled { get; } = new Marker(nameof(Handled));
+
+    /// <summary>The node completes, but the background work that it stands for is not done.</summary>
+    public static Value Abandoned { get; } = new Marker(nameof(Abandoned));
+
+    public bool IsFailure => ResultIntrinsics.IsError(Effect);
+}
+
+/// <summary>A path of source locations that ends in a remote call. Paths that meet share their rest.</summary>
+internal sealed class CallPath(SyntaxNode first, CallPath? rest)
+{
+    private readonly SyntaxNode _first = first;
+    private readonly CallPath? _rest = rest;
+
+    public IEnumerable<SyntaxNode> Locations
+    {
+        get
+        {
+            for (var path = this; path is not null; path = path._rest)
+            {
+                yield return path._first;
+            }
+        }
+    }
+}
+
+/// <summary>When and where an <see cref="Outage"/> happens.</summary>
+/// <param name="Condition">The condition under which the call is made.</param>
+/// <param name="Path">The first path that was found.</param>
+/// <param name="Reason">Why the limit is not hard; null if it is.</param>
+internal sealed record OutageDetails(Condition Condition, CallPath? Path, string? Reason);

@@ -1,0 +1,219 @@
+using Microsoft.CodeAnalysis.FlowAnalysis;
+
+namespace SpofAnalyzers.Flow;
+
+// Turns operations into calls.
+internal sealed partial class BodyInterpreter
+{
+    private CallScope CreateScope(IOperation operation, List<CallEdge>? edges) =>
+        new(_graph, _node, operation.Syntax)
+        {
+            Edges = edges,
+            Condition = _scenario is null ? _state.Condition : Condition.True,
+            StartupCondition = _scenario is null ? _context.StartupCondition : null,
+            IsConditional = _body.IsConditional(_block),
+            Iteration = _iteration,
+            Point = new(_block, _blockState, operation),
+        };
+
+    private Value Dispatch(IOperation operation, Call call)
+    {
+        if (_thrown is not null)
+        {
+            return Value.Unknown;
+        }
+
+        if (_hasFailed && DereferencesNull(call))
+        {
+            _thrown = new(new([_graph.Types.GetByName("System.NullReferenceException")]), IsOutage: false);
+            return Value.Unknown;
+        }
+
+        if (_hasFailed && call.Name == nameof(CancellationToken.IsCancellationRequested) && IsHandlingOutage(_state, _block))
+        {
+            return Value.False;
+        }
+
+        if (PassFaulted(call) is { } passed)
+        {
+            return passed;
+        }
+
+        var edges = _scenario is null ? _node.Edges : [];
+        var result = _graph.Dispatcher.Dispatch(call, CreateScope(operation, edges));
+        if (LibraryCalls.StartsHost(call))
+        {
+            Store(HostStartedKey, Value.True);
+        }
+
+        return ApplyAbort(_scenario is null ? result : ApplyFailure(operation, edges, result));
+    }
+
+    private static bool DereferencesNull(Call call) =>
+        call.Receiver == Value.Null
+        && call.Method is { IsStatic: false, ContainingType: { IsValueType: false, Name.Length: > 0 } };
+
+    /// <summary>Calls a user-defined operator. Returns null if it is not declared in source.</summary>
+    private Value? CallOperator(IOperation operation, IMethodSymbol? method, Value[] operands)
+    {
+        if (method is null || _graph.Program.GetBody(method) is null)
+        {
+            return null;
+        }
+
+        return Dispatch(operation, CreateCall(operation, method, null) with { Arguments = Call.CreateArguments(operands) });
+    }
+
+    private Call CreateCall(IOperation operation, IMethodSymbol method, IOperation? instance)
+    {
+        var declaringType = Close(method.ContainingType);
+        return new(CallKind.Method, method.Name, operation.Syntax)
+        {
+            Method = method,
+            DeclaringType = declaringType,
+            Receiver = instance is null ? null : Evaluate(instance),
+            ReceiverType = instance is null ? declaringType : GetStaticType(instance),
+            IsVirtual = instance?.Syntax is not BaseExpressionSyntax && method.MethodKind != MethodKind.Constructor,
+            TypeArguments = CloseAll(method.TypeArguments),
+            ResultType = Close(operation.Type),
+        };
+    }
+
+    private ClosedType[] CloseAll(IEnumerable<ITypeSymbol> types) =>
+        [.. types.Select(type => Close(type) ?? Close(_graph.Program.UnknownTypeParameter)!)];
+
+    private Argument CreateArgument(IOperation operation, int position, string? name) =>
+        new(Evaluate(operation), position)
+        {
+            Name = name,
+            Type = GetStaticType(operation),
+            Operation = operation,
+        };
+
+    private Argument[] EvaluateArguments(ImmutableArray<IArgumentOperation> arguments, int offset = 0)
+    {
+        if (arguments.IsEmpty)
+        {
+            return [];
+        }
+
+        return
+        [
+            .. arguments
+                .Where(argument => argument.ArgumentKind != ArgumentKind.DefaultValue && argument.Parameter?.Ordinal >= offset)
+                .Select(argument =>
+                    CreateArgument(argument.Value, argument.Parameter!.Ordinal - offset, argument.Parameter.Name)
+                ),
+        ];
+    }
+
+    private Value EvaluateInvocation(IInvocationOperation invocation)
+    {
+        var method = invocation.TargetMethod;
+        var extended = method.IsExtensionMethod
+            ? invocation.Arguments.FirstOrDefault(a => a.Parameter?.Ordinal == 0)?.Value
+            : null;
+        var call = CreateCall(invocation, method, invocation.Instance ?? extended);
+        call = call with
+        {
+            Arguments = EvaluateArguments(invocation.Arguments, extended is null ? 0 : 1),
+            ReceiverType = Close(invocation.ConstrainedToType) ?? call.ReceiverType,
+        };
+        if (method.MethodKind == MethodKind.LocalFunction && _body.GetLocalFunction(method) is { } function)
+        {
+            call = call with { Receiver = CreateClosure(function), Name = nameof(Action.Invoke) };
+        }
+
+        var result = Dispatch(invocation, call);
+        AssignOutArguments(call, invocation.Arguments);
+        return result;
+    }
+
+    private void AssignOutArguments(Call call, ImmutableArray<IArgumentOperation> arguments)
+    {
+        foreach (var argument in arguments.Where(argument => argument.Parameter?.RefKind is RefKind.Out or RefKind.Ref))
+        {
+            Assign(argument.Value, _graph.Dispatcher.GetOutValue(call, argument.Parameter!));
+        }
+    }
+
+    private Call CreateConstruction(IOperation operation, IMethodSymbol? constructor, Argument[] arguments)
+    {
+        var type = Close(operation.Type);
+        return new(CallKind.Construction, type?.Name ?? "", operation.Syntax)
+        {
+            Method = constructor,
+            DeclaringType = type,
+            TypeArguments = type?.Arguments ?? [],
+            ResultType = type,
+            Arguments = arguments,
+        };
+    }
+
+    private Value EvaluateCreation(IObjectCreationOperation creation) =>
+        Dispatch(creation, CreateConstruction(creation, creation.Constructor, EvaluateArguments(creation.Arguments)));
+
+    /// <param name="reference">A field, property or event.</param>
+    /// <param name="input">The value that a property pattern tests.</param>
+    private Call CreateAccess(IMemberReferenceOperation reference, Value? input = null)
+    {
+        var member = (reference.Member as IFieldSymbol)?.CorrespondingTupleField ?? reference.Member;
+        var declaringType = Close(member.ContainingType);
+        return new(CallKind.Get, member.Name, reference.Syntax)
+        {
+            Member = member,
+            Method = (member as IPropertySymbol)?.GetMethod,
+            DeclaringType = declaringType,
+            Receiver = reference.Instance is null ? null : input ?? Evaluate(reference.Instance),
+            ReceiverType = GetStaticType(reference.Instance) ?? Close(reference.ConstrainedToType) ?? declaringType,
+            IsVirtual = reference.Instance?.Syntax is not BaseExpressionSyntax,
+            Arguments = reference is IPropertyReferenceOperation property ? EvaluateArguments(property.Arguments) : [],
+            ResultType = Close(reference.Type),
+        };
+    }
+
+    private Call CreateAccess(IArrayElementReferenceOperation element) =>
+        new(CallKind.Get, Call.Indexer, element.Syntax)
+        {
+            Receiver = Evaluate(element.ArrayReference),
+            ReceiverType = GetStaticType(element.ArrayReference),
+            Arguments = Call.CreateArguments(element.Indices.Select(Evaluate)),
+            ResultType = Close(element.Type),
+        };
+
+    private Value EvaluateSubscription(IEventAssignmentOperation subscription)
+    {
+        var handler = Evaluate(subscription.HandlerValue);
+        return subscription.Adds ? Subscribe(subscription, subscription.EventReference, Value.Unknown, handler) : Value.Unknown;
+    }
+
+    /// <summary>Adds a handler to an event or delegate. Returns the combined delegate.</summary>
+    private Value Subscribe(IOperation operation, IOperation target, Value old, Value handler)
+    {
+        var name = target.Syntax.GetLastToken().ValueText;
+        Dispatch(operation, new(CallKind.Subscription, name, operation.Syntax) { Arguments = Call.CreateArguments([handler]) });
+        return Union.Create(old, handler);
+    }
+
+    private Closure CreateClosure(MethodBody function)
+    {
+        var captures = _body
+            .Captured.Variables.Where(_state.Variables.ContainsKey)
+            .Select(variable => (variable, _state[variable]));
+        return new(function, _context.This, _context.Types, new(captures));
+    }
+
+    private Value CreateDelegate(IMethodReferenceOperation reference) =>
+        CreateDelegate(reference, reference.Method, reference.Instance);
+
+    private Value CreateDelegate(IOperation operation, IMethodSymbol method, IOperation? instance)
+    {
+        if (method.MethodKind == MethodKind.LocalFunction)
+        {
+            return _body.GetLocalFunction(method) is { } function ? CreateClosure(function) : Value.Unknown;
+        }
+
+        var call = CreateCall(operation, method, instance);
+        return new MethodGroup(call with { Method = method.ReducedFrom ?? method, ResultType = Close(method.ReturnType) });
+    }
+}

@@ -1,0 +1,406 @@
+using System.Runtime.CompilerServices;
+using Microsoft.CodeAnalysis.FlowAnalysis;
+
+namespace SpofAnalyzers.Flow;
+
+// Expressions and assignments.
+internal sealed partial class BodyInterpreter
+{
+    /// <summary>The key of the pseudo-variable that holds the value of an initializer.</summary>
+    private static readonly object ResultKey = new();
+
+    /// <summary>The analyzers compile against Roslyn 4.8, which does not declare this kind yet.</summary>
+    private static readonly OperationKind? CollectionExpression = Enum.TryParse(
+        nameof(CollectionExpression),
+        out OperationKind kind
+    )
+        ? kind
+        : null;
+
+    private readonly List<Element> _yielded = [];
+
+    private static IOperation? RemoveConversions(IOperation? operation) =>
+        operation is IConversionOperation { IsImplicit: true } conversion ? RemoveConversions(conversion.Operand) : operation;
+
+    private ClosedType? Close(ITypeSymbol? type) => _graph.Types.Close(type, _context.Types);
+
+    /// <summary>Returns the type of an expression before implicit conversions.</summary>
+    private ClosedType? GetStaticType(IOperation? operation) =>
+        RemoveConversions(operation) switch
+        {
+            IFlowCaptureReferenceOperation capture
+                when _body.GetCaptureSource(capture.Id) is IConversionOperation { IsImplicit: true } source => GetStaticType(
+                source
+            ) ?? Close(capture.Type),
+            var operand => Close(operand?.Type),
+        };
+
+    private Value Evaluate(IOperation? operation)
+    {
+        if (operation is null || _thrown is not null || !_graph.TrySpend(1))
+        {
+            return Value.Unknown;
+        }
+
+        if (operation.ConstantValue.HasValue)
+        {
+            return Operators.CreateConstant(
+                operation.ConstantValue.Value,
+                RemoveConversions(operation)!.Type is { TypeKind: TypeKind.Enum } type ? type : operation.Type
+            );
+        }
+
+        RuntimeHelpers.EnsureSufficientExecutionStack();
+        return operation switch
+        {
+            IFlowCaptureReferenceOperation capture => _state[capture.Id],
+            IFlowCaptureOperation capture => Store(capture.Id, Evaluate(capture.Value)),
+            ILocalReferenceOperation local => _state[local.Local],
+            IParameterReferenceOperation parameter => ReadParameter(parameter),
+            IInstanceReferenceOperation => _context.This,
+            IExpressionStatementOperation statement => EvaluateStatement(statement),
+            IInvocationOperation invocation => EvaluateInvocation(invocation),
+            IObjectCreationOperation creation => EvaluateCreation(creation),
+            ITypeParameterObjectCreationOperation => Dispatch(operation, CreateConstruction(operation, null, [])),
+            IMethodReferenceOperation reference => CreateDelegate(reference),
+            IMemberReferenceOperation reference => Dispatch(reference, CreateAccess(reference)),
+            IArrayElementReferenceOperation element => Dispatch(element, CreateAccess(element)),
+            IConversionOperation conversion => EvaluateConversion(conversion),
+            IAwaitOperation await => Await(Evaluate(await.Operation)),
+            IAssignmentOperation assignment => EvaluateAssignment(assignment),
+            IIncrementOrDecrementOperation step => Assign(step.Target, Forget(Evaluate(step.Target))),
+            IEventAssignmentOperation subscription => EvaluateSubscription(subscription),
+            IBinaryOperation binary => EvaluateBinary(binary),
+            IUnaryOperation unary => EvaluateUnary(unary),
+            IIsNullOperation test => Operators.TestNull(Evaluate(test.Operand)).Simplify(),
+            IIsTypeOperation test => TestType(Evaluate(test.ValueOperand), test.TypeOperand).Simplify(),
+            IIsPatternOperation test => Match(Evaluate(test.Value), test.Pattern).Simplify(),
+            IInterpolatedStringOperation text => TextIntrinsics.Concat([.. text.Parts.Select(EvaluateTextPart)]),
+            IFlowAnonymousFunctionOperation lambda => CreateClosure(_body.GetLambda(lambda)),
+            IDelegateCreationOperation creation => Evaluate(creation.Target),
+            ITypeOfOperation typeOf => Close(typeOf.TypeOperand) is { } named ? new TypeValue(named) : Value.Unknown,
+            IArrayCreationOperation { Initializer: { } initializer } => CreateCollection(operation, initializer.ElementValues),
+            ITupleOperation tuple => CreateObject(
+                tuple,
+                tuple.Elements.Select((element, index) => ($"Item{index + 1}", element))
+            ),
+            IAnonymousObjectCreationOperation anonymous => CreateObject(
+                anonymous,
+                anonymous.Initializers.OfType<IAssignmentOperation>().Select(GetAnonymousMember)
+            ),
+            IReturnOperation yield => Yield(Evaluate(yield.ReturnedValue)),
+            ICaughtExceptionOperation => _state[CaughtKey],
+            IDefaultValueOperation => operation.Type is { IsValueType: true } ? Value.Unknown : Value.Null,
+            ITranslatedQueryOperation query => Evaluate(query.Operation),
+            IParenthesizedOperation parenthesized => Evaluate(parenthesized.Operand),
+            _ when operation.Kind == CollectionExpression => CreateCollection(operation, operation.ChildOperations),
+            _ when IsUnbound(operation) => EvaluateUnbound(operation),
+            _ => EvaluateChildren(operation),
+        };
+    }
+
+    private static Value Forget(Value _) => Value.Unknown;
+
+    private static (string, IOperation) GetAnonymousMember(IAssignmentOperation initializer) =>
+        ((initializer.Target as IMemberReferenceOperation)?.Member.Name ?? "", initializer.Value);
+
+    private Value EvaluateChildren(IOperation operation)
+    {
+        foreach (var child in operation.ChildOperations)
+        {
+            Evaluate(child);
+        }
+
+        return Value.Unknown;
+    }
+
+    private Value EvaluateStatement(IExpressionStatementOperation statement)
+    {
+        var value = Evaluate(statement.Operation);
+        if (statement.Operation is not IAssignmentOperation)
+        {
+            Discard(value);
+        }
+
+        return Value.Unknown;
+    }
+
+    private Value Store(object variable, Value value)
+    {
+        if (_thrown is null && !(variable is ISymbol symbol && _body.Captured.IsShared(symbol)))
+        {
+            _state = _state.Set(variable, value);
+        }
+
+        return value;
+    }
+
+    private Value Yield(Value value)
+    {
+        _yielded.Add(new(value, _state.Condition));
+        return Value.Unknown;
+    }
+
+    private Value ReadParameter(IParameterReferenceOperation reference)
+    {
+        var parameter = reference.Parameter;
+        if (_state.Variables.TryGetValue(parameter, out var value))
+        {
+            return value;
+        }
+
+        return parameter.ContainingSymbol switch
+        {
+            // The receiver of an extension block (C# 14).
+            ITypeSymbol => _context.This,
+            IMethodSymbol { MethodKind: MethodKind.Constructor } => Heap.ReadPrimaryParameter(_context.This, parameter),
+            _ => Value.Unknown,
+        };
+    }
+
+    private Value EvaluateAssignment(IAssignmentOperation assignment)
+    {
+        if (assignment is ICompoundAssignmentOperation compound)
+        {
+            var old = Evaluate(compound.Target);
+            var operand = Evaluate(compound.Value);
+            return Assign(
+                compound.Target,
+                compound switch
+                {
+                    { OperatorKind: BinaryOperatorKind.Add, Type.SpecialType: SpecialType.System_String } =>
+                        TextIntrinsics.Concat([old, operand]),
+                    { OperatorKind: BinaryOperatorKind.Add } when Call.IsFunction(operand) => Subscribe(
+                        compound,
+                        compound.Target,
+                        old,
+                        operand
+                    ),
+                    _ => CallOperator(compound, compound.OperatorMethod, [old, operand]) ?? Value.Unknown,
+                }
+            );
+        }
+
+        var value = Evaluate(assignment.Value);
+        return _body.Method is null && assignment.Syntax == _body.Syntax
+            ? Store(ResultKey, value)
+            : Assign(assignment.Target, value);
+    }
+
+    private Value Assign(IOperation? target, Value value)
+    {
+        switch (target)
+        {
+            case ILocalReferenceOperation local:
+                return Store(local.Local, value);
+            case IParameterReferenceOperation parameter:
+                return Store(parameter.Parameter, value);
+            case IDeclarationExpressionOperation declaration:
+                return Assign(declaration.Expression, value);
+            case IFlowCaptureReferenceOperation capture:
+                return Assign(_body.GetCaptureSource(capture.Id), Store(capture.Id, value));
+            case ITupleOperation tuple:
+                for (var index = 0; index < tuple.Elements.Length; index++)
+                {
+                    var name = $"Item{index + 1}";
+                    Assign(tuple.Elements[index], value.Map(option => (option as Instance)?.FindMember(name) ?? Value.Unknown));
+                }
+
+                return value;
+            case IMemberReferenceOperation reference:
+                return Write(target, CreateAccess(reference), value);
+            case IArrayElementReferenceOperation element:
+                return Write(target, CreateAccess(element), value);
+            case not null when IsUnbound(target) && CreateUnboundAccess(target) is { } access:
+                return Write(target, access, value);
+            default:
+                Discard(value);
+                return value;
+        }
+    }
+
+    private Value Write(IOperation target, Call access, Value value)
+    {
+        Discard(value);
+        var isInitializer = target.Syntax.Parent?.Parent is InitializerExpressionSyntax;
+        if (
+            _hasFailed
+            && !isInitializer
+            && _body.Method?.MethodKind != MethodKind.Constructor
+            && ResultIntrinsics.IsErrorMember(access.Name, value)
+        )
+        {
+            ApplyAbort(new Aborted(new ErrorValue(IsCausedByOutage: false)));
+        }
+
+        var call = access with
+        {
+            Kind = CallKind.Set,
+            Method = (access.Member as IPropertySymbol)?.SetMethod,
+            Arguments = [.. access.Arguments, new(value is Faulted ? Value.Unknown : value, access.Arguments.Length)],
+        };
+        Dispatch(target, call);
+        return value;
+    }
+
+    private Value EvaluateConversion(IConversionOperation conversion)
+    {
+        var value = Evaluate(conversion.Operand);
+        if (CallOperator(conversion, conversion.OperatorMethod, [value]) is { } converted)
+        {
+            return converted;
+        }
+
+        if (conversion.IsTryCast)
+        {
+            return value.Map(option => TestType(option, conversion.Type).WhenTrue.IsFalse ? Value.Null : option);
+        }
+
+        return
+            conversion.Conversion.IsNumeric || (value is EnumMember && conversion.Type?.SpecialType == SpecialType.System_Int32)
+            ? Value.Unknown
+            : value;
+    }
+
+    private Value EvaluateBinary(IBinaryOperation binary)
+    {
+        var left = Evaluate(binary.LeftOperand);
+        var right = Evaluate(binary.RightOperand);
+        return binary.OperatorKind switch
+        {
+            BinaryOperatorKind.Equals => Operators.TestEqual(left, right).Simplify(),
+            BinaryOperatorKind.NotEquals => Operators.TestEqual(left, right).Not().Simplify(),
+            BinaryOperatorKind.Add when binary.Type?.SpecialType == SpecialType.System_String => TextIntrinsics.Concat([
+                TextIntrinsics.ToPart(left, binary.LeftOperand.Syntax),
+                TextIntrinsics.ToPart(right, binary.RightOperand.Syntax),
+            ]),
+            BinaryOperatorKind.And when binary.Type?.SpecialType == SpecialType.System_Boolean => Test.From(left)
+                .And(Test.From(right))
+                .Simplify(),
+            BinaryOperatorKind.Or when binary.Type?.SpecialType == SpecialType.System_Boolean => Test.From(left)
+                .Or(Test.From(right))
+                .Simplify(),
+            _ => CallOperator(binary, binary.OperatorMethod, [left, right]) ?? Value.Unknown,
+        };
+    }
+
+    private Value EvaluateUnary(IUnaryOperation unary)
+    {
+        var operand = Evaluate(unary.Operand);
+        return CallOperator(unary, unary.OperatorMethod, [operand])
+            ?? (unary.OperatorKind == UnaryOperatorKind.Not ? Test.From(operand).Not().Simplify() : Value.Unknown);
+    }
+
+    private Value EvaluateTextPart(IInterpolatedStringContentOperation part) =>
+        part switch
+        {
+            IInterpolatedStringTextOperation text => Evaluate(text.Text),
+            IInterpolationOperation hole => TextIntrinsics.ToPart(Evaluate(hole.Expression), hole.Expression.Syntax),
+            _ => EvaluateChildren(part),
+        };
+
+    private Instance Allocate(IOperation operation) =>
+        CreateScope(operation, edges: null)
+            .Allocate(new(CallKind.Construction, "", operation.Syntax), Close(operation.Type), isExact: true);
+
+    private Instance CreateObject(IOperation operation, IEnumerable<(string Name, IOperation Value)> members)
+    {
+        var instance = Allocate(operation);
+        foreach (var (name, value) in members)
+        {
+            instance.Members[name] = Evaluate(value);
+        }
+
+        return instance;
+    }
+
+    private Instance CreateCollection(IOperation operation, IEnumerable<IOperation> items)
+    {
+        var elements = new List<Element>();
+        foreach (var item in items.Where(item => item is not IArgumentOperation))
+        {
+            if (item.Syntax is SpreadElementSyntax && item.ChildOperations.FirstOrDefault() is { } source)
+            {
+                var copy = new Call(CallKind.Method, "ToList", item.Syntax)
+                {
+                    Receiver = Evaluate(source),
+                    ReceiverType = GetStaticType(source),
+                };
+                elements.AddRange(CollectionIntrinsics.GetElements(Dispatch(item, copy), CreateScope(item, edges: null)));
+            }
+            else
+            {
+                elements.Add(new(Evaluate(item), Condition.True));
+            }
+        }
+
+        var collection = Allocate(operation);
+        collection.Elements = elements;
+        return collection;
+    }
+
+    private Test TestType(Value value, ITypeSymbol? type) => Operators.TestType(value, Close(type), _graph);
+
+    private Test Match(Value value, IPatternOperation pattern)
+    {
+        switch (pattern)
+        {
+            case IDiscardPatternOperation:
+                return Test.From(Value.True);
+            case IConstantPatternOperation constant:
+                return Operators.TestEqual(value, Evaluate(constant.Value));
+            case INegatedPatternOperation negated:
+                return Match(value, negated.Pattern).Not();
+            case IBinaryPatternOperation binary:
+                var left = Match(value, binary.LeftPattern);
+                var right = Match(value, binary.RightPattern);
+                return binary.OperatorKind == BinaryOperatorKind.Or ? left.Or(right) : left.And(right);
+            case ITypePatternOperation type:
+                return TestType(value, type.MatchedType);
+            case IDeclarationPatternOperation declaration:
+                return Declare(declaration.DeclaredSymbol, value, declaration.MatchesNull ? null : declaration.MatchedType);
+            case IRecursivePatternOperation recursive:
+                return MatchRecursive(value, recursive);
+            default:
+                return Test.Undecided;
+        }
+    }
+
+    private Test Declare(ISymbol? variable, Value value, ITypeSymbol? type)
+    {
+        if (variable is not null)
+        {
+            Store(
+                variable,
+                Union.Create(value.GetOptions().Where(option => type is null || !TestType(option.Value, type).WhenTrue.IsFalse))
+            );
+        }
+
+        return type is null ? Test.From(Value.True) : TestType(value, type);
+    }
+
+    private Test MatchRecursive(Value value, IRecursivePatternOperation pattern)
+    {
+        var test = Declare(pattern.DeclaredSymbol, value, pattern.MatchedType);
+        if (test.WhenTrue.IsFalse)
+        {
+            return test;
+        }
+
+        foreach (var property in pattern.PropertySubpatterns)
+        {
+            var member = property.Member is IMemberReferenceOperation reference
+                ? Dispatch(reference, CreateAccess(reference, value))
+                : Value.Unknown;
+            test = test.And(Match(member, property.Pattern));
+        }
+
+        for (var index = 0; index < pattern.DeconstructionSubpatterns.Length; index++)
+        {
+            var item = (value as Instance)?.FindMember($"Item{index + 1}") ?? Value.Unknown;
+            test = test.And(Match(item, pattern.DeconstructionSubpatterns[index]));
+        }
+
+        return test;
+    }
+}

@@ -1,0 +1,217 @@
+using Microsoft.CodeAnalysis.FlowAnalysis;
+
+namespace SpofAnalyzers.Flow;
+
+// Code that the compiler could not bind, because it is dynamic, a package is missing, or it has errors.
+internal sealed partial class BodyInterpreter
+{
+    private static bool IsUnbound(IOperation operation) =>
+        operation.Kind
+            is OperationKind.Invalid
+                or OperationKind.None
+                or OperationKind.DynamicInvocation
+                or OperationKind.DynamicMemberReference
+                or OperationKind.DynamicIndexerAccess
+                or OperationKind.DynamicObjectCreation;
+
+    private static SimpleNameSyntax? GetMemberName(SyntaxNode syntax) =>
+        syntax switch
+        {
+            MemberAccessExpressionSyntax access => access.Name,
+            MemberBindingExpressionSyntax binding => binding.Name,
+            _ => syntax as SimpleNameSyntax,
+        };
+
+    private static bool IsInvoked(SyntaxNode syntax) =>
+        syntax.Parent is InvocationExpressionSyntax call && call.Expression == syntax;
+
+    private Value EvaluateUnbound(IOperation operation)
+    {
+        var syntax = operation.Syntax;
+        if (
+            operation.ChildOperations.Count == 1
+            && operation.ChildOperations.First() is var only
+            && only.Syntax == syntax
+            && !only.IsImplicit
+        )
+        {
+            return Evaluate(only);
+        }
+
+        if (syntax is InvocationExpressionSyntax invocation && !operation.IsImplicit)
+        {
+            return EvaluateUnboundInvocation(operation, invocation);
+        }
+
+        if (syntax is BaseObjectCreationExpressionSyntax creation && !operation.IsImplicit)
+        {
+            var arguments = EvaluateUnboundArguments(operation, creation.ArgumentList);
+            return Dispatch(operation, CreateConstruction(operation, null, arguments));
+        }
+
+        if (IsInvoked(syntax) && GetMemberName(syntax) is not null)
+        {
+            // The method group stands for its receiver.
+            return Evaluate(operation.ChildOperations.FirstOrDefault());
+        }
+
+        if (syntax is CollectionExpressionSyntax)
+        {
+            return CreateCollection(operation, operation.ChildOperations);
+        }
+
+        if (syntax.Parent is ArgumentSyntax && GetMemberName(syntax) is not null && GetCandidates(syntax) is [var method, ..])
+        {
+            return CreateDelegate(operation, method, method.IsStatic ? null : operation.ChildOperations.FirstOrDefault());
+        }
+
+        return CreateUnboundAccess(operation) is { } access ? Dispatch(operation, access) : EvaluateWrapper(operation);
+    }
+
+    /// <summary>Evaluates an invalid conversion, enumeration or query, which stands for its first operand.</summary>
+    private Value EvaluateWrapper(IOperation operation)
+    {
+        var values = operation.ChildOperations.Select(Evaluate).ToList();
+        var isOperator = operation.Syntax is BinaryExpressionSyntax or PrefixUnaryExpressionSyntax or IsPatternExpressionSyntax;
+        var first = values.FirstOrDefault();
+        return !isOperator && first is Instance or Function or Faulted or ErrorValue ? first! : Value.Unknown;
+    }
+
+    private List<IMethodSymbol> GetCandidates(SyntaxNode syntax)
+    {
+        var info = _body.Model.GetSymbolInfo(syntax, _graph.Program.CancellationToken);
+        return [.. info.CandidateSymbols.Prepend(info.Symbol).OfType<IMethodSymbol>()];
+    }
+
+    private ClosedType? GetWrittenType(ExpressionSyntax? syntax)
+    {
+        if (syntax is null)
+        {
+            return null;
+        }
+
+        var type = Close(_body.Model.GetTypeInfo(syntax, _graph.Program.CancellationToken).Type);
+        if (type is null && syntax is IdentifierNameSyntax name && _body.Model.GetSymbolInfo(name).Symbol is null)
+        {
+            // A static member of a missing type, or a property of a missing base class.
+            return _graph.Types.GetByName(name.Identifier.ValueText);
+        }
+
+        return type;
+    }
+
+    private Call? CreateUnboundAccess(IOperation operation)
+    {
+        var children = operation.ChildOperations.ToList();
+        if (operation.Syntax is ElementAccessExpressionSyntax element && children.Count > 0)
+        {
+            var target = children.Find(child => !element.ArgumentList.Span.Contains(child.Syntax.Span));
+            return new(CallKind.Get, Call.Indexer, element)
+            {
+                Receiver = Evaluate(target),
+                ReceiverType = GetStaticType(target),
+                Arguments = EvaluateUnboundArguments(operation, element.ArgumentList),
+            };
+        }
+
+        if (GetMemberName(operation.Syntax) is not { } name)
+        {
+            return null;
+        }
+
+        var receiver = children.FirstOrDefault();
+        return new(CallKind.Get, name.Identifier.ValueText, operation.Syntax)
+        {
+            Receiver = receiver is null && operation.Syntax is SimpleNameSyntax ? _context.This : Evaluate(receiver),
+            ReceiverType = GetStaticType(receiver)
+                ?? GetWrittenType((operation.Syntax as MemberAccessExpressionSyntax)?.Expression),
+        };
+    }
+
+    private Argument[] EvaluateUnboundArguments(IOperation operation, BaseArgumentListSyntax? list)
+    {
+        var arguments = new List<Argument>();
+        foreach (var child in operation.ChildOperations.Where(child => list?.Span.Contains(child.Syntax.Span) == true))
+        {
+            var position = list!.Arguments.IndexOf(argument => argument.Span.Contains(child.Syntax.Span));
+            if (position >= 0)
+            {
+                var syntax = list.Arguments[position];
+                arguments.Add(CreateArgument(child, position, syntax.NameColon?.Name.Identifier.ValueText));
+                if (!syntax.RefKindKeyword.IsKind(SyntaxKind.None))
+                {
+                    Assign(child, Value.Unknown);
+                }
+            }
+        }
+
+        return [.. arguments];
+    }
+
+    private Value EvaluateUnboundInvocation(IOperation operation, InvocationExpressionSyntax invocation)
+    {
+        var target = operation.ChildOperations.FirstOrDefault(child => !invocation.ArgumentList.Span.Contains(child.Syntax.Span));
+        var receiver = Evaluate(target);
+        var name = GetMemberName(invocation.Expression);
+        var isDelegate =
+            name is null || (target is { IsImplicit: false } && target.Syntax == invocation.Expression && !IsUnbound(target));
+        var isOnThis = !isDelegate && invocation.Expression is SimpleNameSyntax;
+        var receiverSyntax = (invocation.Expression as MemberAccessExpressionSyntax)?.Expression;
+        var call = new Call(CallKind.Method, isDelegate ? nameof(Action.Invoke) : name!.Identifier.ValueText, invocation)
+        {
+            Receiver = isOnThis ? _context.This : receiver,
+            ReceiverType = isOnThis
+                ? Close(_body.Method?.ContainingType)
+                : GetWrittenType(receiverSyntax) ?? GetReceiverType(target),
+            IsVirtual = receiverSyntax is not BaseExpressionSyntax,
+            TypeArguments = CloseAll(GetWrittenTypeArguments(name)),
+            Arguments = EvaluateUnboundArguments(operation, invocation.ArgumentList),
+            IsDynamic = operation.Kind == OperationKind.DynamicInvocation,
+        };
+        return Dispatch(operation, isDelegate ? call : BindCandidate(call, invocation));
+    }
+
+    private ClosedType? GetReceiverType(IOperation? target) =>
+        target is not null && IsUnbound(target) ? GetStaticType(target.ChildOperations.FirstOrDefault()) : GetStaticType(target);
+
+    private IEnumerable<ITypeSymbol> GetWrittenTypeArguments(SimpleNameSyntax? name) =>
+        ((name as GenericNameSyntax)?.TypeArgumentList.Arguments ?? default).Select(argument =>
+            _body.Model.GetTypeInfo(argument).Type ?? _graph.Program.UnknownTypeParameter
+        );
+
+    /// <summary>Selects a source method for a call whose overload resolution has failed, typically because an argument has a missing type.</summary>
+    private Call BindCandidate(Call call, InvocationExpressionSyntax invocation)
+    {
+        var candidates = call.IsDynamic ? [] : GetCandidates(invocation);
+        var source = candidates
+            .Where(method => method.Locations.Any(location => location.IsInSource))
+            .Select(m => m.ReducedFrom ?? m);
+        if (candidates.Count == 0 && invocation.Expression is not SimpleNameSyntax)
+        {
+            source = _graph
+                .Program.GetExtensionMethods(call.Name)
+                .Where(method => Overloads.MayExtend(method, call, _graph.Types));
+        }
+
+        if (Overloads.Select(source, call, _graph.Types).FirstOrDefault() is not { } selected)
+        {
+            var resultType = candidates.Select(method => Close(method.ReturnType)).Distinct().ToList();
+            return call with { ResultType = resultType is [{ IsParameter: false } only] ? only : null };
+        }
+
+        if (selected.MethodKind == MethodKind.LocalFunction && _body.GetLocalFunction(selected) is { } function)
+        {
+            return call with { Receiver = CreateClosure(function), Name = nameof(Action.Invoke) };
+        }
+
+        return call with
+        {
+            Method = selected,
+            DeclaringType = Close(selected.ContainingType),
+            Receiver = selected.IsStatic && !selected.IsExtensionMethod ? null : call.Receiver,
+            TypeArguments = call.TypeArguments.IsEmpty
+                ? Overloads.InferTypeArguments(selected, call, _graph.Types)
+                : call.TypeArguments,
+        };
+    }
+}

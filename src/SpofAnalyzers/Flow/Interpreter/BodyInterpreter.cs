@@ -1,0 +1,331 @@
+using Microsoft.CodeAnalysis.FlowAnalysis;
+
+namespace SpofAnalyzers.Flow;
+
+/// <summary>
+/// Evaluates one body on abstract values. The normal pass records the edges of a call-graph node. A failure pass starts at a
+/// call that fails, and records how the body ends; see <see cref="FailureScenario"/>.
+/// </summary>
+internal sealed partial class BodyInterpreter
+{
+    private const string UndecidedReason = "it depends on a condition that could not be evaluated";
+
+    /// <summary>The key of the pseudo-variable that holds what an <see cref="Aborted"/> call has reported.</summary>
+    private static readonly object AbortedKey = new();
+
+    private readonly CallGraph _graph;
+    private readonly CallNode _node;
+    private readonly CallingContext _context;
+    private readonly MethodBody _body;
+    private readonly FailureScenario? _scenario;
+    private readonly List<Option> _results = [];
+    private BasicBlock _block;
+    private FlowState _blockState = FlowState.Empty;
+    private FlowState _state = FlowState.Empty;
+    private Value? _firstThrown;
+    private int _iteration;
+    private int _iterationCount;
+
+    public BodyInterpreter(CallGraph graph, CallNode node, FailureScenario? scenario = null)
+    {
+        _graph = graph;
+        _node = node;
+        _context = node.Context!;
+        _body = _context.Body;
+        _scenario = scenario;
+        _block = Blocks[0];
+    }
+
+    private ImmutableArray<BasicBlock> Blocks => _body.Graph.Blocks;
+
+    /// <summary>True if undecided branches become variables of the path condition.</summary>
+    private bool TracksBranches => _scenario is null && (_context.StartupCondition is not null || _context.IsFilter);
+
+    /// <summary>Runs the pass. Returns false if a limit ended it early.</summary>
+    public bool TryEvaluate()
+    {
+        var worklist = new Worklist(0, Blocks.Length - 1, leave: null);
+        var start = _scenario?.Start.Block.Ordinal ?? 0;
+        worklist.Post(
+            -1,
+            start,
+            _scenario is null ? CreateEntryState() : _scenario.Start.State with { Condition = Condition.True }
+        );
+        try
+        {
+            Run(worklist);
+        }
+        catch (InsufficientExecutionStackException)
+        {
+            return false;
+        }
+
+        if (_scenario is null)
+        {
+            _node.Result = GetResult();
+        }
+
+        return !_graph.IsCutOff;
+    }
+
+    private static bool IsLoopCondition(IOperation condition) =>
+        condition.Syntax.Ancestors().OfType<StatementSyntax>().FirstOrDefault()
+            is WhileStatementSyntax
+                or DoStatementSyntax
+                or ForStatementSyntax
+                or CommonForEachStatementSyntax;
+
+    private FlowState CreateEntryState()
+    {
+        var state = FlowState.Empty;
+        foreach (var (variable, value) in _context.Captures)
+        {
+            state = state.Set(variable, value);
+        }
+
+        foreach (
+            var parameter in (_body.Method?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty).Take(_context.Arguments.Count)
+        )
+        {
+            state = _body.Captured.IsShared(parameter) ? state : state.Set(parameter, _context.Arguments[parameter.Ordinal]);
+        }
+
+        return state;
+    }
+
+    private Value GetResult()
+    {
+        if (_body.IsIterator)
+        {
+            return Instance.CreateSequence(_yielded.Distinct());
+        }
+
+        if (_results.TrueForAll(result => result.Value is Aborted))
+        {
+            var outcome = _results.Select(result => ((Aborted)result.Value).Outcome).FirstOrDefault() ?? _firstThrown;
+            return outcome is null ? Value.Unknown : new Aborted(outcome);
+        }
+
+        return Union.Create(_results.Where(result => result.Value is not Aborted));
+    }
+
+    private void Run(Worklist worklist)
+    {
+        while (worklist.TryTake(out var ordinal, out var state) && !_graph.IsCutOff)
+        {
+            _block = Blocks[ordinal];
+            _blockState = _state = state;
+            EnterHandlers(worklist);
+            foreach (var operation in _block.Operations)
+            {
+                Evaluate(operation);
+            }
+
+            if (!TryUnrollLoop(worklist))
+            {
+                FollowBranches(worklist);
+            }
+        }
+    }
+
+    private void FollowBranches(Worklist worklist)
+    {
+        var block = _block;
+        var value = Evaluate(block.BranchValue);
+        if (TryPropagateException(worklist))
+        {
+            return;
+        }
+
+        if (!ReferenceEquals(_state, _blockState))
+        {
+            EnterHandlers(worklist);
+        }
+
+        var state = _state;
+        if (block.ConditionalSuccessor is not { } conditional)
+        {
+            Follow(block.FallThroughSuccessor, state, value, worklist);
+            return;
+        }
+
+        var test = block.ConditionKind == ControlFlowConditionKind.WhenTrue ? Test.From(value) : Test.From(value).Not();
+        test = RefineTest(test, block);
+        Follow(conditional, state.When(test.WhenTrue), Value.Unknown, worklist);
+        Follow(block.FallThroughSuccessor, state.When(test.WhenFalse), Value.Unknown, worklist);
+    }
+
+    /// <summary>Adjusts the conditions of a branch. <see cref="Test.WhenTrue"/> belongs to the conditional successor.</summary>
+    private Test RefineTest(Test test, BasicBlock block)
+    {
+        if (test.WhenTrue.IsFalse || test.WhenFalse.IsFalse || _scenario is not null)
+        {
+            return test;
+        }
+
+        // A setting that the code requires selects nothing, because its other value is an error.
+        if (OnlyThrows(block.ConditionalSuccessor!))
+        {
+            return test with { WhenFalse = Condition.True };
+        }
+
+        if (OnlyThrows(block.FallThroughSuccessor!))
+        {
+            return test with { WhenTrue = Condition.True };
+        }
+
+        if (!TracksBranches || block.BranchValue is IIsNullOperation || IsLoopCondition(block.BranchValue!))
+        {
+            return test;
+        }
+
+        var reason = _context.IsFilter ? "only some requests reach this code" : UndecidedReason;
+        var taken = Condition.Test(new(VariableKind.Branch, $"{_node.Id:D7}:{_iteration}:{block.Ordinal:D5}", reason));
+        return new(test.WhenTrue.And(test.WhenFalse.Not().Or(taken)), test.WhenFalse.And(test.WhenTrue.Not().Or(taken.Not())));
+    }
+
+    private bool OnlyThrows(ControlFlowBranch branch) => branch.Destination is { } target && !_body.CanReturn(target);
+
+    private void Follow(ControlFlowBranch? branch, FlowState state, Value value, Worklist worklist)
+    {
+        if (branch is null || state.Condition.IsFalse)
+        {
+            return;
+        }
+
+        switch (branch.Semantics)
+        {
+            case ControlFlowBranchSemantics.Throw or ControlFlowBranchSemantics.Rethrow:
+                Throw(branch, state, value, worklist);
+                break;
+            case ControlFlowBranchSemantics.StructuredExceptionHandling:
+                LeaveHandlerBlock(branch.Source, state, worklist);
+                break;
+            case var _ when branch.Destination is { } target:
+                state = LeaveRegions(branch, RunFinallyBlocks(branch, state));
+                if (target.Kind == BasicBlockKind.Exit)
+                {
+                    Return(value, state, branch.Source);
+                }
+                else
+                {
+                    worklist.Post(branch.Source.Ordinal, target.Ordinal, state);
+                }
+
+                break;
+        }
+    }
+
+    /// <summary>Drops the variables that go out of scope, so that joins do not merge them.</summary>
+    private static FlowState LeaveRegions(ControlFlowBranch branch, FlowState state)
+    {
+        if (state.Variables.IsEmpty || branch.LeavingRegions.IsEmpty)
+        {
+            return state;
+        }
+
+        var ended = branch.LeavingRegions.SelectMany(region => region.CaptureIds.Cast<object>().Concat(region.Locals));
+        return state with { Variables = state.Variables.RemoveRange(ended) };
+    }
+
+    private FlowState RunFinallyBlocks(ControlFlowBranch branch, FlowState state)
+    {
+        foreach (var region in branch.FinallyRegions)
+        {
+            FlowState? completed = null;
+            var inner = new Worklist(region.FirstBlockOrdinal, region.LastBlockOrdinal, leave: null)
+            {
+                Complete = end => completed = completed?.Join(end) ?? end,
+            };
+            inner.Post(-1, region.FirstBlockOrdinal, state);
+            Run(inner);
+            state = completed ?? state with { Condition = Condition.False };
+        }
+
+        return state;
+    }
+
+    private void Return(Value value, FlowState state, BasicBlock block)
+    {
+        if (state.Condition.IsFalse)
+        {
+            return;
+        }
+
+        if (_scenario is not null)
+        {
+            RecordReturn(value, state, block);
+            return;
+        }
+
+        if (_body.Method is { } method && method.Parameters.Any(parameter => parameter.RefKind is RefKind.Out or RefKind.Ref))
+        {
+            _node.ExitState = _node.ExitState?.Join(state) ?? state;
+        }
+
+        value = _body.Method is null ? state[ResultKey] : value;
+        _results.Add(new(state[AbortedKey] is Thrown or ErrorValue ? new Aborted(state[AbortedKey]) : value, state.Condition));
+    }
+
+    /// <summary>
+    /// Evaluates the body of a <c>foreach</c> statement once for each known element, so that values which belong together, such
+    /// as a class and its interfaces, stay together.
+    /// </summary>
+    private bool TryUnrollLoop(Worklist outer)
+    {
+        var head = _block;
+        if (
+            _scenario is not null
+            || head.BranchValue
+                is not IInvocationOperation { IsImplicit: true, TargetMethod.Name: "MoveNext", Instance: { } enumerator }
+            || enumerator is not IFlowCaptureReferenceOperation { Id: var id }
+            || _state[id] is not Instance { Elements: { } elements, Type: null }
+            || head is not { ConditionalSuccessor: { } done, FallThroughSuccessor.Destination: { } first }
+            || GetLastLoopBlock(head) is not { } last
+        )
+        {
+            return false;
+        }
+
+        var outerIteration = _iteration;
+        FlowState? state = _state;
+        // The unknown element stands for any number of them, so its iteration also has to see its own effects.
+        foreach (var element in elements.Concat(elements.Where(element => element.Value.IsUnknown).Take(1)).ToList())
+        {
+            if (state is null)
+            {
+                break;
+            }
+
+            _iteration = ++_iterationCount;
+            var skipped = state.When(element.Condition.Not());
+            var next = skipped.Condition.IsFalse ? null : skipped;
+            var inner = new Worklist(head.Ordinal + 1, last, (source, target, end) =>
+            {
+                if (target == head.Ordinal)
+                {
+                    next = next?.Join(end) ?? end;
+                }
+                else
+                {
+                    outer.Post(source, target, end);
+                }
+            });
+            inner.Post(-1, first.Ordinal, state.When(element.Condition).Set(id, CollectionIntrinsics.CreateEnumerator(element)));
+            Run(inner);
+            state = element.Value.IsUnknown && next is not null ? state.Widen(next) : next;
+        }
+
+        _iteration = outerIteration;
+        if (state is not null)
+        {
+            Follow(done, state, Value.Unknown, outer);
+        }
+
+        return true;
+    }
+
+    /// <summary>Returns the last block of the region that holds a loop body; null if the body has no region.</summary>
+    private static int? GetLastLoopBlock(BasicBlock head) =>
+        head.FallThroughSuccessor!.EnteringRegions.FirstOrDefault()?.LastBlockOrdinal;
+}

@@ -1,0 +1,443 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Creates clients, tracks what derives from them, and recognizes their remote calls.</summary>
+internal sealed class ClientIntrinsics : IIntrinsic
+{
+    /// <summary>Members that every object has.</summary>
+    private static readonly HashSet<string> ObjectMembers =
+    [
+        "Dispose",
+        "DisposeAsync",
+        "Close",
+        "CloseAsync",
+        "ToString",
+        "GetType",
+        "Equals",
+        "GetHashCode",
+    ];
+
+    /// <summary>LINQ operators, which only build a query.</summary>
+    private static readonly HashSet<string> QueryOperators =
+    [
+        "Where",
+        "Select",
+        "SelectMany",
+        "OrderBy",
+        "OrderByDescending",
+        "ThenBy",
+        "ThenByDescending",
+        "Skip",
+        "Take",
+        "GroupBy",
+        "GroupJoin",
+        "Join",
+        "Distinct",
+        "Concat",
+        "Union",
+        "Reverse",
+        "OfType",
+        "Cast",
+        "DefaultIfEmpty",
+        "AsQueryable",
+        "AsEnumerable",
+        "AsAsyncEnumerable",
+    ];
+
+    private static readonly string[] SettingsSuffixes =
+    [
+        "Builder",
+        "Settings",
+        "Options",
+        "Config",
+        "Configuration",
+        "Headers",
+        "Collection",
+    ];
+
+    /// <summary>Returns true if a call adds a client to a container or to options, as opposed to returning it.</summary>
+    public static bool IsRegistration(Call call) =>
+        call.Kind == CallKind.Method
+        && (
+            call.Name.StartsWith("Add", StringComparison.Ordinal)
+            || call.Name.StartsWith("Use", StringComparison.Ordinal)
+            || call.Name is "Host" or "Connection"
+        );
+
+    /// <summary>Returns true for a gRPC client whose generated source is present. It behaves like one of a library.</summary>
+    public static bool IsGeneratedClient(Instance instance) =>
+        instance.Connection is not null && instance.Type?.FindLibraryType("ClientBase") is not null;
+
+    /// <summary>Makes a new object a client if its class derives from a client of a library.</summary>
+    public static void AttachConnection(Instance instance, Call call, CallScope scope)
+    {
+        if (instance.Type is { BaseType.Symbol.SpecialType: not SpecialType.System_Object } type && HasLibraryBaseClass(type))
+        {
+            var channel = type.FindLibraryType("ClientBase") is null ? null : FindClient(call.Values)?.Connection;
+            instance.Connection = channel ?? scope.Graph.Dependencies.FindByType(type);
+        }
+    }
+
+    /// <summary>Runs the method in which a context can select its database.</summary>
+    public static void ConfigureContext(Instance instance, CallScope scope)
+    {
+        if (instance is { Connection.IsContext: true, Type: { } type })
+        {
+            var builder = new Instance(Type: null)
+            {
+                Origin = new(CallKind.Method, "OnConfiguring", scope.Location) { TypeArguments = [type] },
+            };
+            (scope with { Edges = null, Condition = Condition.True, StartupCondition = null }).CallByName(
+                instance,
+                "OnConfiguring",
+                (_, _) => builder
+            );
+        }
+    }
+
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        var table = scope.Graph.Dependencies;
+        if (HttpClients.Evaluate(call, scope) is { } result)
+        {
+            return result;
+        }
+
+        AddAliases(call, scope);
+        if (
+            table.FindCreatedBy(call) is [var first, ..] declared
+            && !(first.Server.IsWeb && first.Calls.Count > 0 && table.FindCalledBy(call.Syntax).Count > 0)
+        )
+        {
+            return Create(call, declared, scope);
+        }
+
+        var connection =
+            call.Receiver is null && call.ReceiverType is { } owner
+                ? FindStatic(owner, call, table)
+                : (call.Receiver as Instance)?.Connection;
+        if (connection is not null)
+        {
+            return EvaluateMember(call, connection, scope);
+        }
+
+        if (call.Kind == CallKind.Method && table.FindCalledBy(call.Syntax) is [_, ..] called)
+        {
+            return CallServer(call, new(called), scope);
+        }
+
+        return EvaluateCompiledQuery(call, scope) ?? PassClient(call, scope);
+    }
+
+    private static bool HasLibraryBaseClass(ClosedType type) =>
+        type.Supertypes.Any(supertype => !supertype.IsSource && !supertype.IsInterface && !supertype.IsSystem);
+
+    private static Instance? FindClient(IEnumerable<Value> values) =>
+        values
+            .SelectMany(value => value.GetOptions())
+            .Select(option => option.Value)
+            .OfType<Instance>()
+            .FirstOrDefault(instance => instance.Connection is not null);
+
+    /// <summary>Returns the connection for a static facade, such as that of a job store.</summary>
+    private static Connection? FindStatic(ClosedType owner, Call call, DependencyTable table) =>
+        call.Kind == CallKind.Method
+        && table.FindByType(owner) is { } connection
+        && ListsAsRemote(connection, owner.Name, call.Name)
+            ? connection
+            : null;
+
+    private static bool ListsAsRemote(Connection connection, string? type, string method) =>
+        connection.Candidates.Any(candidate => candidate.Library?.Calls?.Include(type ?? "", method) == true);
+
+    private static void AddAliases(Call call, CallScope scope)
+    {
+        var table = scope.Graph.Dependencies;
+        if (call.Name is ClientTypes.IdentityStores or ClientTypes.OwnIdentityStore)
+        {
+            var named = call.TypeArguments.Concat(
+                call.TypeArguments.SelectMany(store => store.Supertypes).SelectMany(store => store.Arguments)
+            );
+            if (named.FirstOrDefault(type => type.IsSource && table.FindByType(type) is { IsContext: true }) is { } context)
+            {
+                table.AddAlias(ClientTypes.Identities, context);
+            }
+        }
+        else if (call.Name == ClientTypes.RedisCache && table.FindCreatedBy(call).Count == 0)
+        {
+            // The cache receives a multiplexer instead of an address.
+            var cacheTypes = table.Models.AskedThrough(Server.Redis, ClientTypes.RedisCache);
+            table.AddAlias(cacheTypes, scope.Types.GetByName("StackExchange.Redis.IConnectionMultiplexer"));
+        }
+    }
+
+    private static Value Create(Call call, IReadOnlyList<RemoteDependency> declared, CallScope scope)
+    {
+        var table = scope.Graph.Dependencies;
+        call = call.Condition.IsTrue && !scope.IsStartup ? call with { Condition = scope.Condition } : call;
+        var marker = scope.Allocate(call with { Name = nameof(Connection) }, null, isExact: false);
+        if (marker.Connection is not { } connection)
+        {
+            marker.Connection = connection = new(declared) { Creation = call, Address = FindAddress(call, table.Models) };
+            table.AddCreation(connection);
+        }
+
+        if (IsRegistration(call))
+        {
+            return LibraryCalls.EvaluateDefault(call, scope);
+        }
+
+        if (call.Receiver is Instance { IsPlaceholder: false } client)
+        {
+            client.Connection = connection;
+        }
+
+        var connectsLater = declared[0].ConnectsLater || call[0].AsString?.Contains(ClientOptions.ConnectsLater) == true;
+        var connects =
+            call.Kind == CallKind.Method
+            && !connectsLater
+            && !IsLocal(call, connection, table.Models)
+            && !LibraryCalls.IsSetupName(call.Name);
+        if (connects)
+        {
+            scope.AddRemoteCall(new(connection, call.Syntax));
+        }
+
+        if (call.ResultType is { IsScalar: true })
+        {
+            return Value.Unknown;
+        }
+
+        var created = scope.Allocate(call, UnwrapTask(call.ResultType), call.Kind == CallKind.Construction);
+        created.Connection = connection;
+        return created;
+    }
+
+    private static ClosedType? UnwrapTask(ClosedType? type) =>
+        type is { Name: nameof(Task) or nameof(ValueTask) } ? type.Arguments.FirstOrDefault() : type;
+
+    private static Value? FindAddress(Call call, LibraryModels models)
+    {
+        var apis = call.Kind == CallKind.Construction ? models.ConstructorsOf(call.Name) : models.MethodsNamed(call.Name);
+        if (Array.Exists(apis, api => api.IsNamed))
+        {
+            var isConnectionName = Array.Exists(apis, api => api.Address.Form == AddressKind.ConnectionName);
+            return isConnectionName && call[0].AsString is { } name ? new Setting("ConnectionStrings:" + name) : null;
+        }
+
+        var byName = apis.SelectMany(api => api.Address.Parameters)
+            .Select(parameter => call.FindArgument(parameter))
+            .OfType<Value>();
+        var address = call.IsBound ? byName.FirstOrDefault() : call[0];
+
+        // A library can take the name of a connection string where it takes the string itself.
+        return address?.AsString is { } text && !text.Any(character => character is '=' or ':' or '.') ? null : address;
+    }
+
+    private static Value? EvaluateMember(Call call, Connection connection, CallScope scope)
+    {
+        var models = scope.Graph.Dependencies.Models;
+        switch (call.Kind)
+        {
+            case CallKind.Set:
+                if (
+                    Addresses.IsAddressMember(call.Name)
+                    && connection.ServiceType is null
+                    && call.Receiver is Instance { IsPlaceholder: false }
+                )
+                {
+                    var value = call.Arguments.Last().Value;
+                    connection.Address =
+                        connection.Address is { } old && scope.IsConditional
+                            ? Union.Create([
+                                new(value, scope.Condition),
+                                new(old, scope.Condition.IsTrue ? Condition.True : scope.Condition.Not()),
+                            ])
+                            : value;
+                }
+
+                return Value.Unknown;
+            case CallKind.Get when Addresses.IsAddressMember(call.Name) && connection.Address is { } address:
+                return Union.Create(address, Value.Unknown);
+            case CallKind.Get:
+                var isData =
+                    call.ResultType is { IsScalar: true } or { IsSource: true } || call.Name is "Current" or Call.Indexer;
+                return isData || GetLibraries(connection, models).Any(library => library.LocalMembers.Contains(call.Name))
+                    ? Value.Unknown
+                    : connection.GetClient(call.ResultType);
+            case CallKind.Method:
+                return EvaluateMethod(call, connection, scope);
+            default:
+                return null;
+        }
+    }
+
+    private static Value EvaluateMethod(Call call, Connection connection, CallScope scope)
+    {
+        var models = scope.Graph.Dependencies.Models;
+        var client = call.Receiver ?? Value.Unknown;
+        if (!IsLocal(call, connection, models))
+        {
+            return CallServer(call, connection, scope);
+        }
+
+        LibraryCalls.InvokeCallbacks(
+            call.IsBound || !QueryOperators.Contains(call.Name) ? call : call with { Arguments = [] },
+            scope.AsCallback()
+        );
+        var result = UnwrapTask(call.ResultType);
+        var isData =
+            ObjectMembers.Contains(call.Name)
+            || result is { IsScalar: true }
+            || GetLibraries(connection, models).Any(library => library.LocalMembers.Contains(call.Name));
+        if (isData)
+        {
+            return Value.Unknown;
+        }
+
+        return result is null || result == (client as Instance)?.Type ? client : connection.GetClient(result);
+    }
+
+    /// <summary>Returns true for a method of a client that does not need the server.</summary>
+    private static bool IsLocal(Call call, Connection connection, LibraryModels models)
+    {
+        var type = call.ReceiverType?.Name ?? (call.Receiver as Instance)?.Type?.Name ?? "";
+        if (ObjectMembers.Contains(call.Name))
+        {
+            return true;
+        }
+
+        if (
+            ListsAsRemote(connection, type, call.Name)
+            || call.DeclaringType is { IsSource: true }
+            || (connection.Server == Server.Grpc && type.EndsWith("Client", StringComparison.Ordinal))
+        )
+        {
+            return false;
+        }
+
+        var result = call.ResultType is { IsMissing: false } known ? known.Name : "";
+        return result.EndsWith("Queryable", StringComparison.Ordinal)
+            || (QueryOperators.Contains(call.Name) && call.DeclaringType?.Name is not nameof(Enumerable))
+            || (
+                Array.Exists(SettingsSuffixes, suffix => type.EndsWith(suffix, StringComparison.Ordinal))
+                && !TaskIntrinsics.IsAwaited(call.Syntax)
+                && call.DeclaringType?.Name != "IMongoCollection"
+            )
+            || GetLibraries(connection, models)
+                .Any(library => library.LocalMembers.Contains(call.Name) || library.BuilderMembers.Contains(call.Name));
+    }
+
+    /// <summary>Returns the models that describe the members of a client.</summary>
+    private static IEnumerable<Library> GetLibraries(Connection connection, LibraryModels models)
+    {
+        var own = connection.Candidates.Select(candidate => candidate.Library).OfType<Library>().FirstOrDefault();
+        return models.Libraries.Where(library =>
+            library == own
+            || (library.Server == connection.Server && (own is null || library.Namespaces.Intersect(own.Namespaces).Any()))
+            || (library.ContextCalls.Length > 0 && connection.IsContext)
+            || (library.Server == Server.Database && (connection.IsContext || connection.Server?.Kind == ServerKind.Database))
+        );
+    }
+
+    private static Value CallServer(Call call, Connection connection, CallScope scope)
+    {
+        var table = scope.Graph.Dependencies;
+        var type = call.ReceiverType?.Name ?? "";
+        var remote = HttpClients.DescribeRequest(
+            new(connection, call.Syntax) { ReturnsFailure = table.Models.ReturnsFailure(type, call.Name) },
+            call,
+            scope
+        );
+        var isTolerated = table.Models.IsSpared(type, call.Name);
+        (
+            isTolerated ? scope.LimitTo(Need.Soft, "the library tolerates its failure, but responds more slowly") : scope
+        ).AddRemoteCall(remote);
+        HttpClients.RunHandlers(connection, scope);
+        if (call.Callback is not null && !IsJob(call))
+        {
+            var output = call.Name.StartsWith("GetOr", StringComparison.Ordinal)
+                ? ResilienceIntrinsics.InvokeFactory(call, scope)
+                : LibraryCalls.InvokeCallbacks(call, scope.AsCallback());
+            return call.Name.StartsWith("Execute", StringComparison.Ordinal) ? output : Value.Unknown;
+        }
+
+        // An opened connection, a channel or a transaction still calls the same server.
+        var result = UnwrapTask(call.ResultType);
+        var isClient =
+            result is { IsScalar: false, IsSource: false }
+            && (
+                table.FindByType(result)?.Server == connection.Server && connection.Server is not null
+                || result.FindLibraryType("IDbTransaction") is not null
+            );
+        return isClient ? connection.GetClient(result) : Value.Unknown;
+    }
+
+    /// <summary>Returns true for a call that stores an expression, which a worker runs later.</summary>
+    public static bool IsJob(Call call) =>
+        call.Name is "Enqueue" or "Schedule" or "AddOrUpdate" or "ContinueJobWith"
+        && call.Arguments.Any(argument =>
+            argument.Value is Closure && (!call.IsBound || LibraryCalls.IsExpressionTree(argument))
+        );
+
+    /// <summary>A compiled query of Entity Framework Core is a delegate that queries the context that it receives.</summary>
+    private static Value? EvaluateCompiledQuery(Call call, CallScope scope)
+    {
+        if (call.Name is "CompileQuery" or "CompileAsyncQuery")
+        {
+            var query = scope.Allocate(call, null, isExact: true);
+            query.Origin = call;
+            return query;
+        }
+
+        if (call.Previous?.Name is not ("CompileQuery" or "CompileAsyncQuery") || call.Arguments is not [var first, ..])
+        {
+            return null;
+        }
+
+        var context = first.Value.IsUnknown && first.Type is { } type ? scope.Graph.Services.Infer(type, scope) : first.Value;
+        return FindClient([context])?.Connection is { } connection ? CallServer(call, connection, scope) : null;
+    }
+
+    /// <summary>Evaluates a library call that receives a client as an argument.</summary>
+    private static Value? PassClient(Call call, CallScope scope)
+    {
+        if (call.Arguments.IsEmpty || FindClient(call.Values) is not { Connection: { } connection } client)
+        {
+            return null;
+        }
+
+        if (call is { Kind: CallKind.Set, Receiver: Instance { IsPlaceholder: false, Type.IsSource: false } command })
+        {
+            command.Connection = call.Name == "Connection" ? connection : command.Connection;
+            return null;
+        }
+
+        var isQuery = client.Type?.FindLibraryType("IQueryable") is not null;
+        var wraps =
+            call.Kind == CallKind.Construction
+                ? call.ResultType is not { IsSystem: true }
+                : call.Name == "For" || call.ResultType?.Name == "IQueryable";
+        if (wraps && !isQuery || call.ResultType?.Name == "IQueryable")
+        {
+            return connection.GetClient(call.ResultType);
+        }
+
+        if (isQuery && call.Name is not ("Add" or "ThrowIfNull"))
+        {
+            scope.AddRemoteCall(new(connection, call.Syntax));
+        }
+        else if (
+            call.Kind == CallKind.Method
+            && call.DeclaringType is not { IsSystem: true }
+            && TaskIntrinsics.IsAwaited(call.Syntax)
+            && call.Callback is null
+        )
+        {
+            scope
+                .LimitTo(Need.Unknown, "the client is passed to a library, which may call it")
+                .AddRemoteCall(new(connection, call.Syntax));
+        }
+
+        return null;
+    }
+}

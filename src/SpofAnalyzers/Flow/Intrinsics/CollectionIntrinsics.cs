@@ -1,0 +1,285 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Collections and LINQ to Objects, so that lists of services, modules and types keep their elements.</summary>
+internal sealed class CollectionIntrinsics : IIntrinsic
+{
+    private static readonly Element UnknownElement = new(Value.Unknown, Condition.True);
+
+    /// <summary>Returns the elements of a value. One unknown element stands for all that are not known.</summary>
+    public static List<Element> GetElements(Value value, CallScope scope)
+    {
+        var elements = new List<Element>();
+        foreach (var (option, condition) in value.GetOptions())
+        {
+            var known = (option as Instance)?.Elements ?? [];
+            elements.AddRange(known.Select(element => element with { Condition = element.Condition.And(condition) }));
+            if (!IsComplete(option, scope) && option != Value.Null && !elements.Contains(UnknownElement))
+            {
+                elements.Add(UnknownElement);
+            }
+        }
+
+        return elements;
+    }
+
+    /// <summary>Returns an enumerator whose current value is one element.</summary>
+    public static Instance CreateEnumerator(Element element) =>
+        new(Type: null) { Members = { [nameof(IEnumerator<>.Current)] = GetItem(element) }, IsExact = true };
+
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        if (call.Kind == CallKind.Construction)
+        {
+            return IsCollection(call.ResultType) ? Construct(call, scope) : null;
+        }
+
+        if (call.Name == nameof(IEnumerator<>.Current) && call.Receiver is Instance { Type: null } enumerator)
+        {
+            return enumerator.FindMember(call.Name)
+                ?? Merge(enumerator.Elements?.Select(e => e with { Value = GetItem(e) }) ?? []);
+        }
+
+        if (
+            call.Name is "Add" or "TryAdd" or "Enqueue" or "Push" or "Insert"
+            || call is { Name: Call.Indexer, Kind: CallKind.Set }
+        )
+        {
+            return Add(call, scope);
+        }
+
+        if (call.Receiver is not Instance { Elements: { } known } collection)
+        {
+            return null;
+        }
+
+        if (call.Name is "AddRange" or "UnionWith")
+        {
+            known.AddRange(
+                GetElements(call[0], scope)
+                    .Select(element => element with { Condition = element.Condition.And(scope.FullCondition) })
+            );
+            return Value.Unknown;
+        }
+
+        collection.HasUnknownElements |= call.Name.StartsWith("Remove", StringComparison.Ordinal) || call.Name == "Clear";
+        var elements = GetElements(collection, scope);
+        return elements.TrueForAll(element => element.Value.IsUnknown) && elements.Count > 0
+            ? null
+            : Query(elements, call, scope);
+    }
+
+    /// <summary>Code that has not been evaluated yet can add to a mutable collection, except during startup, which runs in order.</summary>
+    private static bool IsComplete(Value value, CallScope scope) =>
+        value is Instance { Elements: { } elements, HasUnknownElements: false } instance
+        && (
+            instance.Type is null || (elements.Count > 0 && (scope.IsStartup || instance.Type.Symbol.TypeKind == TypeKind.Array))
+        );
+
+    private static bool IsCollection(ClosedType? type) =>
+        type is { IsSystem: true, Arguments.IsEmpty: false } && type.FindLibraryType(nameof(IEnumerable<>)) is not null;
+
+    private static Value GetItem(Element element) =>
+        element.Key is null
+            ? element.Value
+            : new Instance(Type: null) { Members = { ["Key"] = element.Key, ["Value"] = element.Value }, IsExact = true };
+
+    private static Value Merge(IEnumerable<Element> elements) =>
+        Union.Create(elements.Select(element => new Option(element.Value, element.Condition)));
+
+    private static Instance Construct(Call call, CallScope scope)
+    {
+        var collection = scope.Allocate(call, call.ResultType, isExact: true);
+        var source = call.Arguments.FirstOrDefault(argument => argument.Type?.FindLibraryType(nameof(IEnumerable<>)) is not null);
+        collection.Elements = source is null ? [] : GetElements(source.Value, scope);
+        return collection;
+    }
+
+    private static Value? Add(Call call, CallScope scope)
+    {
+        if (
+            call.Arguments.IsEmpty
+            || (call.Receiver is not Instance { Elements: not null } && call.DeclaringType is not { IsSystem: true })
+        )
+        {
+            return null;
+        }
+
+        var value = call.Arguments.Last().Value;
+        scope.Graph.Dispatcher.Delegates.Add(StoredDelegates.GetCollectionName(scope), value);
+        MediatorIntrinsics.RaiseDomainEvent(call.Arguments.Last(), scope);
+        if (call.Receiver is Instance { Elements: { } elements } collection)
+        {
+            var condition = scope.IsStartup ? scope.FullCondition.Assume(collection.CreationCondition) : scope.Condition;
+            var element = new Element(value, condition, call.Arguments.Length == 2 && call.Name != "Insert" ? call[0] : null);
+            var isTracked =
+                scope.IsStartup
+                || (value is not Instance { IsPinned: false, Connection: null } && elements.Count < InterpreterLimits.UnionSize);
+            collection.HasUnknownElements |= !isTracked || value.IsUnknown;
+            if (isTracked && !value.IsUnknown && !elements.Contains(element))
+            {
+                elements.Add(element);
+            }
+        }
+
+        return Value.Unknown;
+    }
+
+    private static Value? Query(List<Element> elements, Call call, CallScope scope) =>
+        call.Name switch
+        {
+            "GetEnumerator"
+            or "ToList"
+            or "ToArray"
+            or "AsEnumerable"
+            or "ToImmutableArray"
+            or "ToImmutableList"
+            or "AsReadOnly"
+            or "Cast"
+            or "Distinct"
+            or "ToHashSet"
+            or "ToFrozenDictionary" => CreateSequence(elements, call, scope),
+            "OrderBy" or "OrderByDescending" or "ThenBy" or "Reverse" => InvokeForEach(elements, call, scope, elements),
+            "Values" => CreateSequence(elements.Select(element => element with { Key = null }), call, scope),
+            "Concat" or "Union" => CreateSequence(elements.Concat(GetElements(call[0], scope)), call, scope),
+            "Append" => CreateSequence(elements.Append(new(call[0], Condition.True)), call, scope),
+            "Where" or "FindAll" => CreateSequence(Filter(elements, call, scope), call, scope),
+            "OfType" => CreateSequence(
+                elements.Where(element =>
+                    !Operators.TestType(element.Value, call.TypeArguments.FirstOrDefault(), scope.Graph).WhenTrue.IsFalse
+                ),
+                call,
+                scope
+            ),
+            "Select" or "ConvertAll" => CreateSequence(Project(elements, call[0], scope), call, scope),
+            "SelectMany" => CreateSequence(Flatten(elements, call, scope), call, scope),
+            "ToDictionary" => CreateSequence(ToDictionary(elements, call, scope), call, scope),
+            "First" or "Single" or "Last" => FindFirst(
+                Filter(call.Name == "Last" ? [.. elements.AsEnumerable().Reverse()] : elements, call, scope),
+                orNull: false
+            ),
+            "FirstOrDefault" or "SingleOrDefault" or "Find" => FindFirst(Filter(elements, call, scope), orNull: true),
+            "Any" or "Exists" => TestAny(elements, element => Apply(call.Callback, element, scope)),
+            "Contains" => TestAny(elements, element => Operators.TestEqual(element.Value, call[0])),
+            "ForEach" => InvokeForEach(elements, call, scope, result: null),
+            Call.Indexer or "GetValueOrDefault" => Lookup(elements, call[0]),
+            "TryGetValue" => SetOutValue(Lookup(elements, call[0]), call, scope),
+            _ => call.Callback is null ? null : InvokeForEach(elements, call, scope, result: null),
+        };
+
+    /// <summary>Reuses one object for each expression, so that a loop around the query converges.</summary>
+    private static Instance CreateSequence(IEnumerable<Element> elements, Call call, CallScope scope)
+    {
+        List<Element> list = [.. elements];
+        var isMutable = call.Name is "ToList" or "ToDictionary" or "ToHashSet";
+        var sequence = scope.Allocate(call, isMutable ? call.ResultType : null, isExact: true);
+        sequence.Elements = list;
+        return sequence;
+    }
+
+    private static Value InvokeForEach(List<Element> elements, Call call, CallScope scope, List<Element>? result)
+    {
+        foreach (var element in elements)
+        {
+            LibraryCalls.InvokeCallbacks(call, scope.When(element.Condition).AsCallback(), GetItem(element));
+        }
+
+        return result is null ? Value.Unknown : CreateSequence(result, call, scope);
+    }
+
+    private static Test Apply(Value? predicate, Element element, CallScope scope) =>
+        Test.From(
+            predicate is null ? Value.True : scope.When(element.Condition).AsCallback().Invoke(predicate, GetItem(element))
+        );
+
+    private static List<Element> Filter(List<Element> elements, Call call, CallScope scope)
+    {
+        var selected = new List<Element>();
+        foreach (var element in elements)
+        {
+            var test = Apply(call.Callback, element, scope);
+            var isUndecided = !test.WhenTrue.And(test.WhenFalse).IsFalse;
+            var condition = element.Condition.And(test.WhenTrue);
+            if (isUndecided && element.Value is TypeValue && elements.Count > InterpreterLimits.UnionSize)
+            {
+                // Keeping all types of an assembly would be no better than knowing none.
+                return [UnknownElement];
+            }
+
+            if (isUndecided && !element.Value.IsUnknown)
+            {
+                var key = $"{scope.Node.Id}:{call.Syntax.SpanStart}:{selected.Count}";
+                condition = condition.And(Condition.Test(new(VariableKind.Choice, key, CallDispatcher.UnknownClassReason)));
+            }
+
+            if (!condition.IsFalse)
+            {
+                selected.Add(element with { Condition = condition });
+            }
+        }
+
+        return selected;
+    }
+
+    private static List<Element> Project(List<Element> elements, Value selector, CallScope scope) =>
+        elements.ConvertAll(element => new Element(
+            scope.When(element.Condition).AsCallback().Invoke(selector, GetItem(element)),
+            element.Condition
+        ));
+
+    private static IEnumerable<Element> Flatten(List<Element> elements, Call call, CallScope scope) =>
+        from pair in elements.Zip(Project(elements, call[0], scope), (outer, inner) => (Outer: outer, Inner: inner))
+        from element in GetElements(pair.Inner.Value, scope)
+        let value = call.Arguments.Length > 1
+            ? scope.AsCallback().Invoke(call[1], pair.Outer.Value, element.Value)
+            : element.Value
+        select new Element(value, element.Condition.And(pair.Outer.Condition));
+
+    private static IEnumerable<Element> ToDictionary(List<Element> elements, Call call, CallScope scope) =>
+        (Call.IsFunction(call[1]) ? Project(elements, call[1], scope) : elements).Zip(
+            Project(elements, call[0], scope),
+            (element, key) => element with { Key = key.Value }
+        );
+
+    private static Value FindFirst(List<Element> elements, bool orNull)
+    {
+        var options = new List<Option>();
+        var remaining = Condition.True;
+        foreach (var element in elements)
+        {
+            options.Add(new(element.Value, remaining.And(element.Condition)));
+            remaining = element.Value.IsUnknown ? remaining : remaining.And(element.Condition.Not());
+        }
+
+        return Union.Create(orNull ? options.Append(new(Value.Null, remaining)) : options);
+    }
+
+    private static Value TestAny(List<Element> elements, Func<Element, Test> test) =>
+        elements
+            .Select(element => (element.Value.IsUnknown ? Test.Undecided : Test.From(element.Condition)).And(test(element)))
+            .Aggregate(Test.From(Value.False), (any, next) => any.Or(next))
+            .Simplify();
+
+    private static Value Lookup(List<Element> elements, Value key)
+    {
+        if (
+            key is Constant { Content: int index }
+            && elements.TrueForAll(element => element is { Key: null, Condition.IsTrue: true, Value.IsUnknown: false })
+        )
+        {
+            return elements.ElementAtOrDefault(index)?.Value ?? Value.Unknown;
+        }
+
+        var tests = elements.ConvertAll(element => element.Key is null ? Test.Undecided : Operators.TestEqual(element.Key, key));
+
+        // A key that the known entries can match is assumed to select one of them.
+        var isDecided = tests.Exists(test => !test.WhenTrue.IsFalse && test.WhenTrue.And(test.WhenFalse).IsFalse);
+        var matches = elements.Zip(tests, (element, test) => element with { Condition = element.Condition.And(test.WhenTrue) });
+        return Merge(matches.Where(element => !(isDecided && element.Value.IsUnknown)));
+    }
+
+    private static Value SetOutValue(Value value, Call call, CallScope scope)
+    {
+        scope.Graph.Dispatcher.SetOutValue(call, value);
+        return Value.Unknown;
+    }
+}

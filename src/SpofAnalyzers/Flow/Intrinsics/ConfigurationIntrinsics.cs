@@ -1,0 +1,89 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Microsoft.Extensions.Configuration, environment variables and the host environment.</summary>
+internal sealed class ConfigurationIntrinsics : IIntrinsic
+{
+    /// <summary>The setting that stands for the name of the host environment.</summary>
+    public const string EnvironmentKey = "ASPNETCORE_ENVIRONMENT";
+
+    public static bool IsConfiguration(ClosedType? type) =>
+        type is { IsSource: false } && (type.Name == "ConfigurationManager" || ConfigurationReads.Roots.Contains(type.Name));
+
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        if (call.Kind is CallKind.Set or CallKind.Subscription)
+        {
+            return null;
+        }
+
+        if (call.Receiver is Setting setting && EvaluateOnSetting(setting, call, scope) is { } result)
+        {
+            return result;
+        }
+
+        return call.Name switch
+        {
+            "Configuration" when call.Kind == CallKind.Get && (!call.IsBound || IsConfiguration(call.ResultType)) => Setting.Root,
+            "Build" when IsConfiguration(call.ResultType) => Setting.Root,
+            "GetEnvironmentVariable" => call[0]
+                .Map(name => name.AsString is { } key ? new Setting(key) { IsEnvironmentVariable = true } : Value.Unknown),
+            "IsDevelopment" when call.Arguments.IsEmpty => Value.False,
+            "IsProduction" or "IsStaging" when call.Arguments.IsEmpty => TestEnvironment(call.Name.Substring("Is".Length)),
+            "IsEnvironment" when call[0].AsString is { } name => TestEnvironment(name),
+            "EnvironmentName" when call.Kind == CallKind.Get => new Setting(EnvironmentKey),
+            _ => null,
+        };
+    }
+
+    private static Value TestEnvironment(string name) =>
+        FactOptions.DevelopmentEnvironments.Contains(name, StringComparer.OrdinalIgnoreCase)
+            ? Value.False
+            : Test.From(Condition.TestSetting(EnvironmentKey, name));
+
+    private static Value GetChild(Setting section, Value name, bool isSection = false) =>
+        name.Map(option =>
+            Operators.GetText(option) is { } key ? section.GetChild(key) with { IsSection = isSection } : Value.Unknown
+        );
+
+    private static Value? EvaluateOnSetting(Setting setting, Call call, CallScope scope) =>
+        call.Name switch
+        {
+            "GetSection" or "GetRequiredSection" => GetChild(setting, call[0], isSection: true),
+            Call.Indexer when call.ReceiverType is not { IsScalar: true } => GetChild(setting, call[0]),
+            "GetConnectionString" => GetChild(setting.GetChild("ConnectionStrings"), call[0]),
+            "GetValue" => GetValue(setting, call),
+            "Value" => setting with { IsSection = false },
+            "Get" => Get(setting, call.TypeArguments.FirstOrDefault() ?? (call[0] as TypeValue)?.Type, scope),
+            "Bind" => Bind(setting, call),
+            "First" or "FirstOrDefault" or "Single" when call.Arguments.IsEmpty => setting.GetChild("0"),
+            _ => null,
+        };
+
+    private static Value GetValue(Setting section, Call call)
+    {
+        var offset = call[0] is TypeValue ? 1 : 0;
+        var fallback = call[offset + 1];
+        var hasDefault = fallback is Constant { Content: not (null or false) } or EnumMember;
+        return GetChild(section, call[offset])
+            .Map(value => hasDefault && value is Setting setting ? setting.WithDefault(fallback) : value);
+    }
+
+    private static Value Get(Setting section, ClosedType? type, CallScope scope) =>
+        type is null || type.IsScalar || type.IsSystem
+            ? section with
+            {
+                IsSection = false,
+            }
+            : scope.Graph.Services.Options.GetBoundObject(type, section);
+
+    private static Value Bind(Setting root, Call call)
+    {
+        var section = call[0].AsString is null ? root : GetChild(root, call[0], isSection: true);
+        if (section is Setting bound && call.Values.OfType<Instance>().FirstOrDefault() is { } target)
+        {
+            Heap.Bind(target, bound);
+        }
+
+        return Value.Unknown;
+    }
+}

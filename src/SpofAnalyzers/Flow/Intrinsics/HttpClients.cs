@@ -1,0 +1,191 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>HTTP and gRPC clients: <c>IHttpClientFactory</c>, message handlers, and the routes that requests call.</summary>
+internal static class HttpClients
+{
+    public const string AddHttpClient = nameof(AddHttpClient);
+
+    private static readonly string[] Verbs = ["Get", "Post", "Put", "Patch", "Delete", "Head"];
+
+    /// <summary>Returns the route that a request calls, without host and query; null if its path is unknown.</summary>
+    public static string? GetRoute(string? verb, Value? url)
+    {
+        // A setting at the start is the address.
+        url =
+            url is TextValue { Parts: [Setting or TextHole, Constant { Content: string rest }, ..] } text
+            && (text.Parts[0] is Setting || rest.StartsWith("/api", StringComparison.Ordinal))
+                ? TextIntrinsics.Concat([.. text.Parts.Skip(1)])
+                : url;
+        if (verb is null || url is null || TextIntrinsics.ToTemplate(url) is not { } uri)
+        {
+            return null;
+        }
+
+        var scheme = uri.IndexOf("://", StringComparison.Ordinal);
+        var start = scheme < 0 ? 0 : uri.IndexOf('/', scheme + "://".Length);
+        var path = start < 0 ? "" : uri.Substring(start).Split('?', '#')[0].Trim('/');
+
+        // The Dapr sidecar is called at "v1.0/invoke/APP/method/PATH".
+        path = path.Split(['/'], 5) is ["v1.0", "invoke", _, "method", var inner] ? inner : path;
+        return path.Length == 0 ? null : RouteNames.Redact(verb.ToUpperInvariant() + " /" + path);
+    }
+
+    /// <summary>Evaluates the calls that register or create an HTTP or gRPC client. Returns null for other calls.</summary>
+    public static Value? Evaluate(Call call, CallScope scope) =>
+        (call.Kind, call.Name) switch
+        {
+            (
+                CallKind.Method,
+                AddHttpClient
+                    or "AddRefitClient"
+                    or "AddRefitGeneratedClient"
+                    or "AddGrpcClient"
+                    or "AddTypedClient"
+            ) => Register(call, scope),
+            (CallKind.Method, "CreateClient") when call.ReceiverType?.Name == "IHttpClientFactory" => CreateNamed(call, scope),
+            (CallKind.Construction, "HttpClient") => CreateDirect(call, Server.Http, null, scope),
+            (CallKind.Method, "ForAddress") when call.ReceiverType?.Name == "GrpcChannel" => CreateDirect(
+                call,
+                Server.Grpc,
+                call[0],
+                scope
+            ),
+            _ => null,
+        };
+
+    /// <summary>Creates the client that some registrations configure.</summary>
+    /// <param name="registrations">The calls that register it.</param>
+    /// <param name="client">The object that becomes the client.</param>
+    /// <param name="scope">The code that receives it.</param>
+    public static Instance Configure(IReadOnlyList<Call> registrations, Instance client, CallScope scope)
+    {
+        var graph = scope.Graph;
+        var chained = graph
+            .Log.Find("ConfigureHttpClient", "AddHttpMessageHandler")
+            .Where(call =>
+                call.GetChain().Any(link => registrations.Contains(link) || link.Name == "ConfigureHttpClientDefaults")
+            )
+            .ToLookup(call => call.Name == "ConfigureHttpClient");
+        client.Connection = new([.. registrations.SelectMany(graph.Dependencies.FindCreatedBy)])
+        {
+            Server = registrations.Any(registration => registration.Name == "AddGrpcClient") ? Server.Grpc : Server.Http,
+            Creation = registrations.Count > 0 ? registrations[0] : null,
+            Handlers = [.. chained[false]],
+        };
+        var inner = scope with { Edges = null, StartupCondition = null, Condition = Condition.True };
+        foreach (var callback in registrations.Concat(chained[true]).SelectMany(call => call.Values).OfType<Function>())
+        {
+            inner.Invoke(
+                callback,
+                [.. callback.Method.Parameters.Select(parameter => IsProvider(parameter) ? Value.Unknown : client)]
+            );
+        }
+
+        return client;
+
+        static bool IsProvider(IParameterSymbol parameter) =>
+            parameter.Type.TypeKind == TypeKind.Error
+                ? parameter is { Ordinal: 0, ContainingSymbol: IMethodSymbol { Parameters.Length: > 1 } }
+                : parameter.Type.Name == nameof(IServiceProvider);
+    }
+
+    /// <summary>Adds the URL and the called route to a remote call.</summary>
+    public static RemoteCall DescribeRequest(RemoteCall remote, Call call, CallScope scope)
+    {
+        if (remote.Connection.Server == Server.Grpc)
+        {
+            return remote with { Route = "grpc " + RouteNames.RemoveSuffix(call.Name, "Async") };
+        }
+
+        if (remote.Connection.Server != Server.Http)
+        {
+            return remote;
+        }
+
+        // Refit reads the route from an attribute of the interface.
+        if (
+            call
+                .Method?.GetAttributes()
+                .FirstOrDefault(a => a.ApplicationSyntaxReference is not null && Verbs.Contains(a.GetName())) is
+            { } attribute
+        )
+        {
+            return remote with { Route = GetRoute(attribute.GetName(), attribute.ToCall(scope.Graph)[0]) };
+        }
+
+        if (call[0] is Instance { Type.Name: "HttpRequestMessage" } request)
+        {
+            var url = request.FindMember("RequestUri") ?? request.Origin?[1];
+            var method = request.FindMember("Method") ?? request.Origin?[0];
+            return remote with { Url = url, Route = GetRoute(method?.AsString, url) };
+        }
+
+        var verb = Array.Find(Verbs, name => call.Name.StartsWith(name, StringComparison.Ordinal));
+        var isHttpClient =
+            call.ReceiverType?.FindLibraryType("HttpClient") is not null
+            || (call.Receiver as Instance)?.Type?.Name == "HttpClient";
+        return isHttpClient ? remote with { Url = call[0], Route = GetRoute(verb, call[0]) } : remote;
+    }
+
+    /// <summary>Runs the message handlers of a client.</summary>
+    public static void RunHandlers(Connection connection, CallScope scope)
+    {
+        foreach (var added in connection.Handlers)
+        {
+            var inner = scope.When(added.Condition).AsCallback();
+            var handler =
+                added.TypeArguments is [{ IsSource: true } type] && added.Callback is null
+                    ? scope.Graph.Services.Resolve(type, inner)
+                    : inner.Invoke(added[0]);
+            (inner with { IsFilter = true }).CallByName(handler, "SendAsync");
+        }
+    }
+
+    private static Value Register(Call call, CallScope scope)
+    {
+        var types = call.TypeArguments.IsEmpty ? [.. call.GetNamedTypes().Take(1)] : call.TypeArguments;
+        if (!types.IsEmpty)
+        {
+            var registrations =
+                call.Name == "AddTypedClient" ? call.GetChain().Where(link => link.Name == AddHttpClient).ToList() : [call];
+            scope.Graph.Services.Add(new(types[0], call) { Implementation = types.Last(), HttpRegistrations = registrations });
+        }
+
+        var builder = scope.Allocate(call, call.ResultType, isExact: false);
+        builder.Origin = call;
+        return builder;
+    }
+
+    private static Value CreateNamed(Call call, CallScope scope) =>
+        scope.ForEach(call.Arguments.IsEmpty ? new Constant("") : call[0], (name, inner) =>
+        {
+            var graph = scope.Graph;
+            if (name.AsString is not { } text)
+            {
+                return Value.Unknown;
+            }
+
+            var client = inner.Allocate(call with { Name = "client " + text }, call.ResultType, isExact: true);
+            if (client.Connection is null)
+            {
+                var registrations = graph
+                    .Log.Find(AddHttpClient)
+                    .Where(added => (added[0].AsString ?? added.TypeArguments.FirstOrDefault()?.Name) == text);
+                Configure([.. registrations], client, inner);
+            }
+
+            return client;
+        });
+
+    private static Instance CreateDirect(Call call, Server server, Value? address, CallScope scope)
+    {
+        var client = scope.Allocate(call, call.ResultType, isExact: true);
+        client.Connection ??= new(scope.Graph.Dependencies.FindCreatedBy(call))
+        {
+            Server = server,
+            Creation = call,
+            Address = address,
+        };
+        return client;
+    }
+}

@@ -1,0 +1,296 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Evaluates a call whose target has no source: by an intrinsic, or else by what libraries generally do.</summary>
+internal static class LibraryCalls
+{
+    /// <summary>Methods with these prefixes keep their delegates, if startup code calls them.</summary>
+    private static readonly string[] SetupPrefixes =
+    [
+        "Add",
+        "TryAdd",
+        "Map",
+        "Use",
+        "Using",
+        "Configure",
+        "PostConfigure",
+        "With",
+        "Register",
+        "Require",
+        "Validate",
+        "Schedule",
+    ];
+
+    /// <summary>A callback that receives one of these is a part of the startup code.</summary>
+    private static readonly HashSet<string> HostBuilders =
+    [
+        "IServiceCollection",
+        "IWebHostBuilder",
+        "IHostBuilder",
+        "IApplicationBuilder",
+        "IEndpointRouteBuilder",
+        "IConfigurationBuilder",
+    ];
+
+    private static readonly HashSet<string> Hosts = ["IHost", "IWebHost", "WebApplication", "IHostBuilder"];
+
+    /// <summary>Returns true for a call that runs the host.</summary>
+    public static bool StartsHost(Call call) =>
+        call
+            is {
+                Kind: CallKind.Method,
+                Name: "Run" or "RunAsync" or "Start" or "StartAsync" or "RunConsoleAsync",
+                Callback: null
+            }
+        && (call.ReceiverType is { IsMissing: false } type ? Hosts.Contains(type.Name) : call.Previous?.Name == "Build");
+
+    public static bool IsSetupName(string name) =>
+        Array.Exists(SetupPrefixes, prefix => name.StartsWith(prefix, StringComparison.Ordinal));
+
+    /// <summary>Returns true for a lambda that becomes an expression tree, so that it does not run where it is passed.</summary>
+    public static bool IsExpressionTree(Argument argument) =>
+        argument.Operation?.Type?.Name == nameof(System.Linq.Expressions.Expression);
+
+    public static Value Evaluate(Call call, CallScope scope)
+    {
+        call = scope.Graph.Log.Add(call, scope);
+        foreach (var intrinsic in scope.Graph.Intrinsics)
+        {
+            if (intrinsic.Evaluate(call, scope) is { } result)
+            {
+                return result;
+            }
+        }
+
+        return EvaluateDefault(call, scope);
+    }
+
+    /// <summary>Evaluates a call that no intrinsic describes.</summary>
+    public static Value EvaluateDefault(Call call, CallScope scope) =>
+        call.Kind switch
+        {
+            CallKind.Get => Read(call, scope),
+            CallKind.Set => Write(call, scope),
+            CallKind.Subscription => Subscribe(call, scope),
+            CallKind.Construction => Construct(call, scope),
+            _ => CallMethod(call, scope),
+        };
+
+    /// <summary>Invokes the delegates among the arguments. Returns the result of the last one.</summary>
+    public static Value InvokeCallbacks(Call call, CallScope scope, params Value[] arguments)
+    {
+        var result = Value.Unknown;
+        foreach (var argument in call.Arguments.Where(argument => !IsExpressionTree(argument)))
+        {
+            var values = argument.Value is Instance { Elements: { } elements } ? elements.Select(e => e.Value) : [argument.Value];
+            foreach (var function in values.Where(Call.IsFunction).ToList())
+            {
+                result = scope.Invoke(function, arguments);
+            }
+        }
+
+        return result is Aborted ? Value.Unknown : result;
+    }
+
+    /// <summary>Returns an object that records which call it comes from, or an unknown value if that has no use.</summary>
+    public static Value CreateResult(Call call, ClosedType? type, CallScope scope)
+    {
+        if (
+            type is { IsScalar: true } or { IsSource: true } or { IsSystem: true }
+            || (type is not null && scope.Graph.Services.CanInfer(type))
+        )
+        {
+            return Value.Unknown;
+        }
+
+        var instance = scope.Allocate(call, type, isExact: false);
+        instance.Origin = call;
+        return instance;
+    }
+
+    /// <summary>Evaluates a callback that configures a library. Its parameters record the call that received it.</summary>
+    public static void Configure(Call call, Function callback, CallScope scope)
+    {
+        var types = callback
+            .Method.Parameters.Select(parameter => scope.Types.Close(parameter.Type, (callback as Closure)?.Types))
+            .ToList();
+        var origin = call with { IsCallback = true };
+        Value[] arguments = [.. types.Select((type, index) => CreateCallbackArgument(origin, type, index, scope))];
+        var isStartupCode = types.Exists(type => type is not null && HostBuilders.Contains(type.Name));
+        var inner = isStartupCode ? scope.AsCallback() : scope with { Edges = null };
+        if (isStartupCode || (types.Count < 2 && !types.Exists(type => type?.Name == nameof(IServiceProvider))))
+        {
+            inner.Invoke(callback, arguments);
+        }
+        else
+        {
+            // It can resolve services, so it runs when all of them are registered.
+            scope.Graph.Defer(() => inner.Invoke(callback, arguments));
+        }
+    }
+
+    private static Value CreateCallbackArgument(Call origin, ClosedType? type, int index, CallScope scope)
+    {
+        var value = CreateResult(origin with { Name = $"{origin.Name}#{index}" }, type, scope);
+        (value as Instance)?.Origin = origin;
+        return value;
+    }
+
+    private static Value Read(Call call, CallScope scope)
+    {
+        if (call.Receiver is not Instance instance)
+        {
+            return ReadUnresolvedConstant(call) ?? Value.Unknown;
+        }
+
+        if (instance.FindMember(call.Name) is { } stored)
+        {
+            // The library can change its own objects at any time.
+            var isFixed = instance.Type?.Symbol is { IsAnonymousType: true } or { IsTupleType: true } || scope.IsStartup;
+            return stored.Map(value => value == Value.Unassigned || (value is Constant && !isFixed) ? Value.Unknown : value);
+        }
+
+        if (instance.Section is { } section)
+        {
+            return section.GetChild(call.Name);
+        }
+
+        if (!scope.IsStartup || instance.IsPlaceholder || call.Name == Call.Indexer)
+        {
+            return Value.Unknown;
+        }
+
+        var child = CreateResult(call, call.ResultType, scope);
+        return child.IsUnknown ? child : instance.Members[call.Name] = child;
+    }
+
+    /// <summary>Returns the name of a static member of a library type, such as a scheme name that a missing package declares.</summary>
+    private static EnumMember? ReadUnresolvedConstant(Call call) =>
+        call
+            is {
+                IsBound: false,
+                ReceiverType.IsMissing: true,
+                Syntax: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax owner }
+            }
+        && owner.Identifier.ValueText == call.ReceiverType.Name
+        && owner.Identifier.ValueText.EndsWith("Defaults", StringComparison.Ordinal)
+            ? new(owner.Identifier.ValueText)
+            : null;
+
+    private static Value Write(Call call, CallScope scope)
+    {
+        if (call.Receiver is Instance instance)
+        {
+            var key = call.Name == Call.Indexer ? $"[{Operators.GetText(call[0])}]" : call.Name;
+            Heap.Write(instance, key, call, scope);
+        }
+
+        return Value.Unknown;
+    }
+
+    private static Value Subscribe(Call call, CallScope scope)
+    {
+        scope.Graph.Dispatcher.Delegates.Add(call.Name, call[0]);
+        var background = scope with { Mode = CallMode.Background, StartupCondition = null };
+        var isWorker = scope.Node.Context?.This is Instance { IsWorker: true };
+        (isWorker ? background : background.LimitTo(Need.Unknown, "it runs only when an event is raised")).Invoke(call[0]);
+        return Value.Unknown;
+    }
+
+    private static Instance Construct(Call call, CallScope scope)
+    {
+        var instance = scope.Allocate(call, call.ResultType, isExact: true);
+        instance.Origin = call;
+        if (!scope.IsStartup)
+        {
+            InvokeCallbacks(call, scope.AsCallback());
+        }
+
+        return instance;
+    }
+
+    private static Value CallMethod(Call call, CallScope scope)
+    {
+        foreach (var instance in call.Values.OfType<Instance>())
+        {
+            instance.HasEscaped |= call.DeclaringType is not { IsSystem: true };
+        }
+
+        if (call.Method is { IsImplicitlyDeclared: true, Name: "<Clone>$" } && call.Receiver is Instance original)
+        {
+            return Clone(original, call, scope);
+        }
+
+        if (
+            scope.IsStartup
+            && (IsSetupName(call.Name) || (call.Previous is not null && !call.IsBound && !TaskIntrinsics.IsAwaited(call.Syntax)))
+        )
+        {
+            foreach (var callback in call.Values.OfType<Function>().Where(function => IsConfigurationCallback(call, function)))
+            {
+                Configure(call, callback, scope);
+            }
+
+            return CreateResult(call, call.ResultType, scope);
+        }
+
+        if (!call.IsBound)
+        {
+            UnresolvedCalls.Record(call, scope);
+        }
+
+        InvokeCallbacks(call, scope.AsCallback());
+        return FindReturnedArgument(call) ?? (scope.IsStartup ? CreateResult(call, call.ResultType, scope) : Value.Unknown);
+    }
+
+    private static Instance Clone(Instance original, Call call, CallScope scope)
+    {
+        var copy = scope.Allocate(call, original.Type, original.IsExact);
+        copy.Section = original.Section;
+        foreach (var member in original.Members.ToList())
+        {
+            copy.Members[member.Key] = member.Value;
+        }
+
+        return copy;
+    }
+
+    /// <summary>Returns the argument of a guard method, which has the signature <c>T Method&lt;T&gt;(T value)</c>.</summary>
+    private static Value? FindReturnedArgument(Call call)
+    {
+        if (
+            call.Method?.OriginalDefinition
+            is not { ReturnType: ITypeParameterSymbol { TypeParameterKind: TypeParameterKind.Method } result } method
+        )
+        {
+            return null;
+        }
+
+        var parameters = method
+            .Parameters.Where(parameter => SymbolEqualityComparer.Default.Equals(parameter.Type, result))
+            .ToList();
+        var isGuard =
+            parameters is [{ IsOptional: false }] && !method.Parameters.Any(parameter => parameter.Name == "defaultValue");
+        return isGuard && !(method.IsExtensionMethod && parameters[0].Ordinal == 0)
+            ? call.FindArgument(parameters[0].Name)
+            : null;
+    }
+
+    /// <summary>Tells a callback that configures a library from one that handles requests.</summary>
+    private static bool IsConfigurationCallback(Call call, Function callback)
+    {
+        var method = callback.Method;
+        if (method.IsAsync || method.Parameters.IsEmpty)
+        {
+            return false;
+        }
+
+        if (call.Name.StartsWith("Map", StringComparison.Ordinal) || call.Name is "Use" or "UseWhen")
+        {
+            return method.Parameters[0].Type.Name == "IApplicationBuilder" || call.Name == "MapReverseProxy";
+        }
+
+        return !call.IsBound
+            || method.ReturnsVoid
+            || SymbolEqualityComparer.Default.Equals(method.ReturnType, method.Parameters[0].Type);
+    }
+}

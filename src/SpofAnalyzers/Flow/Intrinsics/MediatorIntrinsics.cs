@@ -1,0 +1,173 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Libraries that find source classes by the type of a value: mediators and FluentValidation.</summary>
+internal sealed class MediatorIntrinsics : IIntrinsic
+{
+    private const string UnknownMessageReason = "the message type is known only at run time";
+    private const string Validator = "AbstractValidator";
+
+    private readonly Dictionary<string, bool> _isMentioned = new(StringComparer.Ordinal);
+    private CallNode? _anyRequest;
+
+    /// <summary>Runs the handlers of a notification that is added to a collection. Saving the entity that keeps it publishes it.</summary>
+    public static void RaiseDomainEvent(Argument argument, CallScope scope)
+    {
+        if (argument.Value is Instance { Type.IsSource: true, IsExact: true } message)
+        {
+            foreach (var mediator in scope.Graph.Dependencies.Models.Mediators)
+            {
+                var handlers = FindHandlers(mediator.NotificationHandlers, message.Type, scope.Types).ToList();
+                handlers.ForEach(handler =>
+                    RunHandler(handler, mediator, message, scope with { Point = null, Mode = CallMode.Callback })
+                );
+            }
+        }
+    }
+
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        if (call is not { Kind: CallKind.Method, ReceiverType: { } receiver, Arguments: [var first, ..] })
+        {
+            return null;
+        }
+
+        if (
+            call.Name.StartsWith("Validate", StringComparison.Ordinal)
+            && (receiver.FindLibraryType("IValidator") ?? receiver.FindLibraryType(Validator)) is { } validator
+        )
+        {
+            return Validate(validator, call, scope);
+        }
+
+        var mediator = scope.Graph.Dependencies.Models.Mediators.FirstOrDefault(model => model.Dispatchers.Any(receiver.HasName));
+        return mediator is null
+            ? null
+            : scope.ForEach(first.Value, (message, inner) => Send(message, first.Type, call, mediator, inner));
+    }
+
+    private static IEnumerable<ClosedType> FindHandlers(string[] contracts, ClosedType message, TypeTable types) =>
+        (
+            from contract in contracts
+            from supertype in message.Supertypes
+            from handler in types.GetHandlers(MemberGroup.RemoveQualifier(contract), supertype)
+            group handler by handler.Definition
+        ).Select(group => group.First());
+
+    private static Value RunHandler(ClosedType handler, MediatorModel mediator, Value message, CallScope scope)
+    {
+        var instance = scope.Graph.Services.Activate(handler, scope.AsCallback());
+        var messageType = (message as Instance)?.Type;
+        var results =
+            from name in mediator.HandlerMethods
+            from method in MemberLookup.FindByName(handler, name)
+            where
+                method.Method.Parameters is [var first, ..]
+                && Accepts(scope.Types.Close(first.Type, method.Owner.Bindings), messageType)
+            select new Option(
+                scope.CallMethod(instance, method, (parameter, _) => parameter.Ordinal == 0 ? message : Value.NextStep),
+                Condition.True
+            );
+        return Union.Create([.. results]);
+    }
+
+    private static bool Accepts(ClosedType? parameter, ClosedType? message) =>
+        parameter is null || message is null || message.IsSubtypeOf(parameter) || !parameter.IsSource;
+
+    /// <summary>The rules of a validator are lambdas in its constructor, which run when it is created.</summary>
+    private static Value Validate(ClosedType validator, Call call, CallScope scope)
+    {
+        var classes = call.Receiver is Instance { Type: { IsSource: true, IsConcrete: true } own }
+            ? [own]
+            : Enumerable.Empty<ClosedType>();
+        if (!classes.Any() && validator.Arguments is [{ IsSource: true } validated])
+        {
+            classes = scope.Types.GetHandlers(Validator, validated);
+        }
+
+        foreach (var type in classes.ToList())
+        {
+            scope.Graph.Services.Activate(type, scope.AsCallback());
+        }
+
+        return Value.Unknown;
+    }
+
+    private Value Send(Value message, ClosedType? staticType, Call call, MediatorModel mediator, CallScope scope)
+    {
+        var type = (message as Instance)?.Type ?? staticType;
+        if (type is not { IsSource: true })
+        {
+            if (!call.Name.StartsWith("Publish", StringComparison.Ordinal))
+            {
+                scope
+                    .LimitTo(Need.Unknown, UnknownMessageReason)
+                    .AsCallback()
+                    .AddEdge(_anyRequest ??= CreateAnyRequest(mediator, call, scope.Graph));
+            }
+
+            return Value.Unknown;
+        }
+
+        if (type.IsConcrete)
+        {
+            return SendExact(
+                message is Instance { IsExact: true } ? message : scope.Types.GetPlaceholder(type, isExact: true),
+                mediator,
+                scope
+            );
+        }
+
+        foreach (var subclass in scope.Types.GetImplementations(type))
+        {
+            SendExact(
+                scope.Types.GetPlaceholder(subclass, isExact: true),
+                mediator,
+                scope.LimitTo(Need.Unknown, UnknownMessageReason)
+            );
+        }
+
+        return Value.Unknown;
+    }
+
+    private Value SendExact(Value message, MediatorModel mediator, CallScope scope)
+    {
+        var type = ((Instance)message).Type!;
+        foreach (var handler in FindHandlers(mediator.NotificationHandlers, type, scope.Types).ToList())
+        {
+            RunHandler(handler, mediator, message, scope.AsCallback());
+        }
+
+        if (FindHandlers(mediator.Handlers, type, scope.Types).FirstOrDefault() is not { } requestHandler)
+        {
+            return Value.Unknown;
+        }
+
+        var behaviors = mediator.Behaviors.SelectMany(contract =>
+            scope.Types.GetHandlers(MemberGroup.RemoveQualifier(contract), type)
+        );
+        foreach (var behavior in behaviors.Where(behavior => IsRegistered(behavior, scope.Graph.Program)).ToList())
+        {
+            RunHandler(behavior, mediator, message, scope.AsCallback() with { IsFilter = true });
+        }
+
+        return RunHandler(requestHandler, mediator, message, scope);
+    }
+
+    /// <summary>A behavior runs only if some code names it to the library.</summary>
+    private bool IsRegistered(ClosedType behavior, SourceProgram program) =>
+        _isMentioned.GetOrAdd(behavior.Name, name =>
+            program
+                .Trees.SelectMany(tree => NameMentions.MentionsOfName(name, tree, program.CancellationToken))
+                .Any(mention => mention.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText != name)
+        );
+
+    private static CallNode CreateAnyRequest(MediatorModel mediator, Call call, CallGraph graph)
+    {
+        var scope = graph.CreateScope(call.Syntax);
+        var handlers = mediator
+            .Handlers.SelectMany(contract => graph.Types.GetClassesBelow(MemberGroup.RemoveQualifier(contract)))
+            .ToList();
+        graph.Defer(() => handlers.ForEach(handler => RunHandler(handler, mediator, Value.Unknown, scope)));
+        return scope.Node;
+    }
+}

@@ -1,0 +1,58 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>How code compares a property of the request with a text.</summary>
+internal enum RequestTest
+{
+    Equal,
+    StartsWith,
+    StartsWithSegments,
+}
+
+/// <summary>The path or the method of the current HTTP request.</summary>
+internal sealed record RequestProperty(bool IsPath) : Value
+{
+    /// <summary>Reads the key of a <see cref="VariableKind.Request"/> variable.</summary>
+    public static (bool IsPath, RequestTest Test, string Text) Parse(ConditionVariable variable) =>
+        (variable.Key[0] == 'P', (RequestTest)(variable.Key[1] - '0'), variable.Key.Substring(2));
+
+    /// <summary>Returns a test that each route decides for itself.</summary>
+    public Test Test(RequestTest test, string text) =>
+        Flow.Test.From(
+            Condition.Test(
+                new(VariableKind.Request, $"{(IsPath ? 'P' : 'M')}{(int)test}{text}", "only some requests reach this code")
+            )
+        );
+}
+
+/// <summary>Tests of the path and method of the request, by which middleware selects routes.</summary>
+internal sealed class RequestIntrinsics : IIntrinsic
+{
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        var owner = (call.DeclaringType ?? call.ReceiverType)?.Name;
+        return (call.Receiver, call.Name) switch
+        {
+            (_, "Path" or "Method") when call.Kind == CallKind.Get && owner == "HttpRequest" => new RequestProperty(
+                call.Name == "Path"
+            ),
+            (RequestProperty property, "Value" or "ToString" or "ToLower" or "ToLowerInvariant" or "ToUpperInvariant") =>
+                property,
+            (RequestProperty property, "StartsWith") when call[0].AsString is { } text => property.Test(
+                RequestTest.StartsWith,
+                text
+            ),
+            (RequestProperty property, "StartsWithSegments") when call[0].AsString is { } text => property.Test(
+                RequestTest.StartsWithSegments,
+                text
+            ),
+            (null, ['I', 's', ..]) when owner == "HttpMethods" && call[0] is RequestProperty method => method.Test(
+                RequestTest.Equal,
+                call.Name.Substring(2)
+            ),
+            (null, _) when call.Kind == CallKind.Get && owner is "HttpMethods" or "HttpMethod" => new Constant(
+                call.Name.ToUpperInvariant()
+            ),
+            _ => null,
+        };
+    }
+}

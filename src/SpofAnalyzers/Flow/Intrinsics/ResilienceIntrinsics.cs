@@ -1,0 +1,63 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Libraries that run a callback and return its result: Polly and caches.</summary>
+internal sealed class ResilienceIntrinsics : IIntrinsic
+{
+    private static readonly Marker FallbackPolicy = new(nameof(FallbackPolicy));
+
+    /// <summary>Invokes the factory of a cache. With FusionCache 2.9.0, only fail-safe replaces a failed factory with a stale entry.</summary>
+    public static Value InvokeFactory(Call call, CallScope scope)
+    {
+        var program = scope.Graph.Program;
+        var isFailSafe =
+            call.Name is "GetOrSet" or "GetOrSetAsync"
+            && program
+                .GetInvocations("SetFailSafe")
+                .SelectMany(invocation => invocation.ArgumentList.Arguments.Take(1), (_, argument) => argument.Expression)
+                .Concat(program.GetAssignments("IsFailSafeEnabled").Select(assignment => assignment.Right))
+                .Any(value => !value.IsKind(SyntaxKind.FalseLiteralExpression));
+        var inner = isFailSafe ? scope.LimitTo(Need.Unknown, "the cache returns a stale value if it has one") : scope;
+        var result = LibraryCalls.InvokeCallbacks(call, inner.AsCallback());
+
+        // A cached value can come from another caller.
+        return result is Constant or EnumMember or Test ? Value.Unknown : result;
+    }
+
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        if (call.Kind != CallKind.Method)
+        {
+            return null;
+        }
+
+        if (call.Callback is not null && call.Name.StartsWith("Execute", StringComparison.Ordinal))
+        {
+            var inner = MayHandleFailure(call, scope)
+                ? scope.LimitTo(Need.Unknown, "a Polly fallback may handle the failure")
+                : scope;
+            return LibraryCalls.InvokeCallbacks(call, inner.AsCallback());
+        }
+
+        if (call.Callback is not null && call.Name.StartsWith("GetOr", StringComparison.Ordinal))
+        {
+            return InvokeFactory(call, scope);
+        }
+
+        if (call.Name is "Fallback" or "FallbackAsync" or "AddFallback")
+        {
+            LibraryCalls.InvokeCallbacks(call, scope.When(Condition.AfterFailure).AsCallback());
+            return FallbackPolicy;
+        }
+
+        return call.Values.Prepend(call.Receiver).Any(ContainsFallback) ? FallbackPolicy : null;
+    }
+
+    private static bool ContainsFallback(Value? value) =>
+        value == FallbackPolicy
+        || (value is Instance { Elements: { } policies } && policies.Exists(policy => policy.Value == FallbackPolicy));
+
+    private static bool MayHandleFailure(Call call, CallScope scope) =>
+        call.Receiver == FallbackPolicy
+        || call.Name is "ExecuteAndCapture" or "ExecuteAndCaptureAsync" or "ExecuteOutcomeAsync"
+        || (call.ReceiverType?.Name == "ResiliencePipeline" && scope.Graph.Log.Find("AddFallback").Count > 0);
+}

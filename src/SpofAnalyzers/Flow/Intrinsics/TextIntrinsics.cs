@@ -1,0 +1,275 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Strings, URIs and parsing. A converted setting still stands for that setting.</summary>
+internal sealed class TextIntrinsics : IIntrinsic
+{
+    private static readonly Regex FormatItem = new(@"\{(\d{1,2})[^{}]*\}");
+
+    /// <summary>Replaces a value that has no text with a hole that records its expression.</summary>
+    public static Value ToPart(Value value, SyntaxNode? syntax) =>
+        RemoveDefaults(value) switch
+        {
+            Union union when union.Options.All(option => option.Value is Constant or Setting or TextValue) => union,
+            var part and (Constant or EnumMember or Setting or TextValue or ErrorValue or TextHole) => part,
+            Thrown thrown => new ErrorValue(thrown.IsCausedByOutage),
+            _ => new TextHole(syntax),
+        };
+
+    /// <summary>Removes the alternatives that apply only if the setting of another alternative is not set.</summary>
+    public static Value RemoveDefaults(Value value)
+    {
+        if (value is not Union union)
+        {
+            return value;
+        }
+
+        return Union.Create(union.Options.Where(option => !union.Options.Any(other => IsDefaultFor(option, other))));
+
+        static bool IsDefaultFor(Option option, Option other) =>
+            other.Value is Setting setting && other.Value != option.Value && option.Condition.And(setting.Is("").Not()).IsFalse;
+    }
+
+    public static Value Concat(IReadOnlyList<Value> values)
+    {
+        var parts = values.Select(value => ToPart(value, null)).ToList();
+        if (parts.Find(part => part is ErrorValue) is { } error)
+        {
+            return error;
+        }
+
+        // Only the first choice is kept, because the combinations multiply.
+        var index = parts.FindIndex(part => part is Union);
+        if (index < 0)
+        {
+            return Join(parts);
+        }
+
+        return parts[index].Map(option => Join(parts.Select((part, position) => position == index ? option : part)));
+    }
+
+    /// <summary>Returns a text with <c>{name}</c> for its unknown parts; null if no part is constant.</summary>
+    public static string? ToTemplate(Value value) =>
+        RemoveDefaults(value) switch
+        {
+            Constant { Content: string text } => text,
+            TextValue text => string.Concat(text.Parts.Select(part => Operators.GetText(part) ?? GetHoleName(part))),
+            _ => null,
+        };
+
+    /// <summary>Returns a placeholder for an expression. A literal in it can be a secret, unless it is the key of a setting.</summary>
+    public static string GetHoleName(SyntaxNode? syntax)
+    {
+        var isSafe = syntax
+            ?.DescendantTokens()
+            .Where(token => token.Parent is InterpolatedStringTextSyntax or LiteralExpressionSyntax)
+            .All(text =>
+                text.Parent!.Parent?.Parent is BracketedArgumentListSyntax && text.ValueText.Split(':').All(PathText.IsName)
+            );
+        return isSafe == true ? "{" + syntax + "}" : "{…}";
+    }
+
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        var owner = (call.DeclaringType ?? call.ReceiverType)?.Name;
+        if (call.Kind == CallKind.Construction)
+        {
+            return call.Name switch
+            {
+                nameof(Uri) when call[1] is Constant { Content: string } or TextValue or Setting => Concat([
+                    call[0],
+                    new Constant("/"),
+                    call[1],
+                ]),
+                nameof(Uri) or "PathString" or "HttpMethod" => call[0],
+                _ => null,
+            };
+        }
+
+        if (call.Name == nameof(Equals) && call.Kind == CallKind.Method)
+        {
+            return EvaluateEquals(call);
+        }
+
+        if (call.Receiver is null or { IsUnknown: true })
+        {
+            return EvaluateStatic(call, owner, scope);
+        }
+
+        return call.Receiver switch
+        {
+            Constant { Content: string text } => EvaluateOnString(text, call),
+            Setting or TextValue when KeepsText(call.Name) => call.Receiver,
+            Setting setting when call.Name == nameof(string.Split) => setting,
+            EnumMember member when call.Name == nameof(ToString) => new Constant(member.Name),
+            Instance { Origin: { } origin, Type.Name: var type } when IsBuilderResult(type, call.Name) => Addresses.FindInObject(
+                call.Receiver
+            ) ?? origin[0],
+            _ => null,
+        };
+    }
+
+    private static bool IsBuilderResult(string type, string member) =>
+        (type == nameof(UriBuilder) || type.EndsWith("ConnectionStringBuilder", StringComparison.Ordinal))
+        && member is nameof(ToString) or nameof(Uri) or "ConnectionString";
+
+    private static bool KeepsText(string name) =>
+        name
+            is nameof(ToString)
+                or "Trim"
+                or "TrimEnd"
+                or "TrimStart"
+                or "ToLower"
+                or "ToLowerInvariant"
+                or "ToUpper"
+                or "ToUpperInvariant"
+                or "AbsoluteUri"
+                or "OriginalString";
+
+    private static string GetHoleName(Value part) =>
+        part switch
+        {
+            Setting { Key: var key } when key.Split(':').All(PathText.IsName) => "{" + key.Replace(':', '.') + "}",
+            _ => GetHoleName((part as TextHole)?.Syntax),
+        };
+
+    private static Value Join(IEnumerable<Value> values)
+    {
+        var parts = new List<Value>();
+        var text = new StringBuilder();
+        foreach (var part in values.SelectMany<Value, Value>(value => value is TextValue nested ? nested.Parts : [value]))
+        {
+            if (Operators.GetText(part) is { } constant)
+            {
+                text.Append(constant);
+                continue;
+            }
+
+            Flush();
+            parts.Add(part is Union ? new TextHole(null) : part);
+        }
+
+        Flush();
+        return parts switch
+        {
+            [] => new Constant(""),
+            [Constant or Setting] => parts[0],
+            _ when parts.Count > InterpreterLimits.TextParts || parts.TrueForAll(part => part is TextHole) => Value.Unknown,
+            _ => new TextValue(new(parts)),
+        };
+
+        void Flush()
+        {
+            if (text.Length > 0)
+            {
+                parts.Add(text.Length > InterpreterLimits.TextLength ? new TextHole(null) : new Constant(text.ToString()));
+                text.Clear();
+            }
+        }
+    }
+
+    private static Value EvaluateEquals(Call call)
+    {
+        var operands = (
+            call.Method?.IsStatic == true || call.Receiver is null ? call.Values : call.Values.Prepend(call.Receiver)
+        ).ToList();
+        if (operands is not [var left, var right, ..])
+        {
+            return Value.Unknown;
+        }
+
+        var ignoresCase = operands.Count > 2 && operands[2] is not EnumMember { Name: nameof(StringComparison.Ordinal) };
+        return ignoresCase && left.AsString is { } first && right.AsString is { } second
+            ? Value.FromBoolean(first.Equals(second, StringComparison.OrdinalIgnoreCase))
+            : Operators.TestEqual(left, right).Simplify();
+    }
+
+    private static Value? EvaluateStatic(Call call, string? owner, CallScope scope) =>
+        (owner, call.Name) switch
+        {
+            (nameof(String), nameof(string.Empty)) => new Constant(""),
+            (nameof(String), "IsNullOrEmpty" or "IsNullOrWhiteSpace") => Operators.Distribute(call[0], TestEmpty).Simplify(),
+            (nameof(String), nameof(string.Concat)) => Concat([.. Flatten(call.Values)]),
+            (nameof(String), nameof(string.Format)) => Format([.. Flatten(call.Values).SkipWhile(value => value.IsUnknown)]),
+            (nameof(Boolean) or nameof(Enum) or nameof(Int32), "Parse") or (nameof(Convert), "ToBoolean" or "ToString") => Parse(
+                call
+            ),
+            (nameof(Boolean) or nameof(Enum), "TryParse") or (nameof(Uri), nameof(Uri.TryCreate)) => SetOutValue(call, scope),
+            _ => null,
+        };
+
+    private static Value Parse(Call call) =>
+        (call[0] is TypeValue ? call[1] : call[0]).Map(value =>
+            value switch
+            {
+                Setting => value,
+                Constant { Content: string text } when bool.TryParse(text, out var boolean) => Value.FromBoolean(boolean),
+                Constant { Content: string text } when call.DeclaringType?.Name == nameof(Enum) => new EnumMember(text),
+                _ => Value.Unknown,
+            }
+        );
+
+    private static Value SetOutValue(Call call, CallScope scope)
+    {
+        var parsed = Parse(call);
+        scope.Graph.Dispatcher.SetOutValue(call, parsed);
+        return parsed is Setting setting ? Test.From(setting.Is("")).Not() : Value.Unknown;
+    }
+
+    private static IEnumerable<Value> Flatten(IEnumerable<Value> values) =>
+        values.SelectMany(value =>
+            value is Instance { Elements: { } elements } ? elements.Select(element => element.Value) : [value]
+        );
+
+    private static Test TestEmpty(Value value) =>
+        value switch
+        {
+            Constant constant => Test.From(Value.FromBoolean(string.IsNullOrWhiteSpace(Operators.GetText(constant)))),
+            Setting setting => Test.From(setting.Is("")),
+            ErrorValue => Test.From(Value.False),
+            _ => Test.Undecided,
+        };
+
+    private static Value Format(List<Value> arguments)
+    {
+        if (arguments is not [Constant { Content: string format }, ..])
+        {
+            return arguments.FirstOrDefault() as Setting ?? Value.Unknown;
+        }
+
+        // Split returns the captured item numbers at the odd positions.
+        return Concat([
+            .. FormatItem.Split(format).Select((piece, index) => index % 2 == 0 ? new Constant(piece) : GetItem(piece)),
+        ]);
+
+        Value GetItem(string number) => arguments.ElementAtOrDefault(int.Parse(number, null) + 1) ?? Value.Unknown;
+    }
+
+    private static Value? EvaluateOnString(string text, Call call)
+    {
+        var argument = Operators.GetText(Flatten(call.Values).FirstOrDefault() ?? Value.Unknown);
+        var comparison =
+            call[1] is EnumMember { Name: var mode } && mode.EndsWith("IgnoreCase", StringComparison.Ordinal)
+                ? StringComparison.OrdinalIgnoreCase
+                : StringComparison.Ordinal;
+        object? result = (call.Name, argument) switch
+        {
+            ("ToLower" or "ToLowerInvariant", _) => text.ToLowerInvariant(),
+            ("ToUpper" or "ToUpperInvariant", _) => text.ToUpperInvariant(),
+            ("Trim", not null) => text.Trim(argument.ToCharArray()),
+            ("TrimEnd", not null) => text.TrimEnd(argument.ToCharArray()),
+            ("TrimStart", not null) => text.TrimStart(argument.ToCharArray()),
+            ("StartsWith", not null) => text.StartsWith(argument, comparison),
+            ("EndsWith", not null) => text.EndsWith(argument, comparison),
+            ("Contains", not null) => text.IndexOf(argument, comparison) >= 0,
+            ("Replace", { Length: > 0 })
+                when Operators.GetText(call[1]) is { } replacement
+                    && replacement.Length <= argument.Length + text.Length
+                    && text.Length < InterpreterLimits.TextLength => text.Replace(argument, replacement),
+            _ => KeepsText(call.Name) ? text : null,
+        };
+        return result is null ? null : new Constant(result);
+    }
+}

@@ -1,0 +1,36 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Accounts for calls that the compiler could not bind and that no model describes. They are unknown, never absent.</summary>
+internal static class UnresolvedCalls
+{
+    public static void Record(Call call, CallScope scope)
+    {
+        if (
+            call.Receiver is { IsUnknown: true }
+            && call.ReceiverType is null
+            && (call.IsDynamic || TaskIntrinsics.IsAwaited(call.Syntax))
+        )
+        {
+            var uncertain = scope.LimitTo(Need.Unknown, "the type of the object could not be determined");
+            scope.Graph.Dispatcher.Delegates.CallAllNamed(call, matchesArguments: true, uncertain);
+        }
+        else if (call.ReceiverType is { IsSource: true } type && IsCompileError(call, type))
+        {
+            scope.AddUnresolvedCall($"the call of '{type.Name}.{call.Name}' could not be resolved");
+        }
+        else if (
+            call.Receiver is Instance { IsPinned: true, Type: { IsMissing: true } service }
+            && TaskIntrinsics.IsAwaited(call.Syntax)
+        )
+        {
+            scope.AddUnresolvedCall($"'{service.Name}.{call.Name}' belongs to a package that was not found and has no model");
+        }
+    }
+
+    /// <summary>
+    /// Returns true for an asynchronous method that the source does not declare. A synchronous one is usually an extension
+    /// method of a missing package, such as a mapper, or the output of a source generator.
+    /// </summary>
+    private static bool IsCompileError(Call call, ClosedType type) =>
+        TaskIntrinsics.IsAwaited(call.Syntax) && !type.Supertypes.Any(supertype => supertype.IsMissing);
+}

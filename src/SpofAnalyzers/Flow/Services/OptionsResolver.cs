@@ -1,0 +1,111 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>The options pattern: which sections and callbacks fill an options class.</summary>
+internal sealed class OptionsResolver(CallGraph graph)
+{
+    private static readonly HashSet<string> Accessors = ["IOptions", "IOptionsSnapshot", "IOptionsMonitor"];
+
+    private readonly List<(ClosedType Type, string Name, Call Call)> _steps = [];
+    private readonly Dictionary<(ClosedType, string), Value> _options = [];
+    private readonly Dictionary<(ClosedType, Setting), Instance> _bound = [];
+
+    public static bool IsAccessor(ClosedType type) =>
+        !type.IsSource && Accessors.Contains(type.Name) && type.Arguments.Length == 1;
+
+    /// <summary>Returns an object whose properties are the values of a section.</summary>
+    public Instance GetBoundObject(ClosedType type, Setting section) =>
+        _bound.GetOrAdd((type, section), _ => new(type) { Section = section with { IsSection = true }, IsExact = true });
+
+    /// <summary>Records the calls that configure options. Returns null for other calls.</summary>
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        if (call.Name == "Create" && call.ReceiverType?.Name == "Options")
+        {
+            var wrapper = scope.Allocate(call, null, isExact: true);
+            wrapper.Members["Value"] = call[0];
+            return wrapper;
+        }
+
+        if (call.Name is not ("Configure" or "PostConfigure" or "Bind" or "BindConfiguration"))
+        {
+            return null;
+        }
+
+        var builder = call.GetChain()
+            .FirstOrDefault(link => link.Name.StartsWith("AddOptions", StringComparison.Ordinal) && !link.TypeArguments.IsEmpty);
+        var isOnBuilder = builder is not null && call.ReceiverType?.Name is null or "OptionsBuilder";
+        var declaration = isOnBuilder ? builder! : call;
+        if (declaration.TypeArguments is not [{ IsSource: true } type, ..] || (!isOnBuilder && call.Name == "Bind"))
+        {
+            return null;
+        }
+
+        _steps.Add((type, declaration[0].AsString ?? "", call));
+        _options.Clear();
+        return call.Receiver;
+    }
+
+    /// <summary>Evaluates a member of <c>IOptions</c>, <c>IOptionsSnapshot</c> or <c>IOptionsMonitor</c>; null for other calls.</summary>
+    public Value? Access(Call call, CallScope scope)
+    {
+        var accessor = (call.Receiver as Instance)?.Type ?? call.ReceiverType;
+        if (accessor is null || !IsAccessor(accessor) || call.Name is not ("Value" or "CurrentValue" or "Get"))
+        {
+            return null;
+        }
+
+        var type = accessor.Arguments[0];
+        var name = call.Name == "Get" ? call[0] : new Constant("");
+        return name.Map(option => type.IsSource && option.AsString is { } text ? Get(type, text, scope.Location) : Value.Unknown);
+    }
+
+    private Value Get(ClosedType type, string name, SyntaxNode location)
+    {
+        if (_options.TryGetValue((type, name), out var known))
+        {
+            return known;
+        }
+
+        // Code that was not evaluated can configure the class, so its defaults prove nothing.
+        var steps = _steps.FindAll(step => step.Type == type && step.Name == name);
+        _options[(type, name)] = Value.Unknown;
+        if (steps.Count == 0)
+        {
+            return Value.Unknown;
+        }
+
+        var scope = graph.CreateScope(location) with { StartupCondition = Condition.True };
+        var options = (Instance)graph.Dispatcher.Construct(new(CallKind.Construction, type.Name, location), type, scope);
+        options.IsPinned = true;
+        foreach (var (_, _, call) in steps.OrderBy(step => step.Call.Name == "PostConfigure"))
+        {
+            Apply(call, options, scope with { StartupCondition = call.Condition });
+        }
+
+        return _options[(type, name)] = options;
+    }
+
+    private static void Apply(Call call, Instance options, CallScope scope)
+    {
+        var source =
+            call.Name == "BindConfiguration" && call[0].AsString is { } key
+                ? new Setting(key)
+                : call.Values.OfType<Setting>().FirstOrDefault();
+        if (source is not null)
+        {
+            Heap.Bind(options, source);
+        }
+        else if (call.Callback is { } callback)
+        {
+            scope.Invoke(callback, options);
+        }
+        else if (call.Arguments.Any(argument => ConfigurationIntrinsics.IsConfiguration(argument.Type)))
+        {
+            Heap.Bind(options, Setting.Root);
+        }
+        else
+        {
+            options.HasEscaped = true;
+        }
+    }
+}

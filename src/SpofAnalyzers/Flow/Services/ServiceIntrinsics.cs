@@ -1,0 +1,244 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>The registration and resolution methods of Microsoft.Extensions.DependencyInjection, Scrutor and Autofac.</summary>
+internal sealed class ServiceIntrinsics : IIntrinsic
+{
+    public const string HostedService = "Microsoft.Extensions.Hosting.IHostedService";
+
+    private static readonly string[] Lifetimes = ["Singleton", "Scoped", "Transient"];
+
+    /// <summary>The names of the methods that register a service with a lifetime.</summary>
+    public static HashSet<string> RegistrationNames { get; } =
+    [.. from prefix in new[] { "Add", "TryAdd", "AddKeyed", "TryAddKeyed" } from lifetime in Lifetimes select prefix + lifetime];
+
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        if (call.Kind == CallKind.Construction)
+        {
+            return call.Name == "ServiceDescriptor" ? Describe(call, scope) : null;
+        }
+
+        if (scope.Graph.Services.Options.Access(call, scope) is { } options)
+        {
+            return options;
+        }
+
+        if (call.Kind != CallKind.Method)
+        {
+            return null;
+        }
+
+        return Resolve(call, scope) ?? scope.Graph.Services.Options.Evaluate(call, scope) ?? Register(call, scope);
+    }
+
+    private static Value? Resolve(Call call, CallScope scope)
+    {
+        var services = scope.Graph.Services;
+        var key = call.Name.Contains("Keyed") && !call.Arguments.IsEmpty ? call.Arguments.Last().Value : null;
+        return call.Name switch
+        {
+            "GetService" or "GetKeyedService" or "ResolveOptional" => ForEachType(call, scope, (type, inner) =>
+                services.Resolve(type, inner, key, isOptional: true)
+            ),
+            "GetRequiredService" or "GetRequiredKeyedService" or "ResolveKeyed" => ForEachType(call, scope, (type, inner) =>
+                services.Resolve(type, inner, key)
+            ),
+            "Resolve" when call.GetNamedTypes().Any() => ForEachType(call, scope, (type, inner) => services.Resolve(type, inner)),
+            "GetServices" or "GetKeyedServices" => ForEachType(call, scope, (type, inner) =>
+                services.ResolveAll(type, inner, key)
+            ),
+            "CreateInstance" or "GetServiceOrCreateInstance" when call.ReceiverType?.Name == "ActivatorUtilities" => Activate(
+                call,
+                scope
+            ),
+            "CreateDbContext" or "CreateDbContextAsync" when call.ReceiverType is { Arguments: [var context] } =>
+                services.Resolve(context, scope),
+            _ => null,
+        };
+    }
+
+    private static Value ForEachType(Call call, CallScope scope, Func<ClosedType, CallScope, Value> resolve)
+    {
+        var types = call.TypeArguments is [var written]
+            ? new TypeValue(written)
+            : call.Values.FirstOrDefault(HasType) ?? Value.Unknown;
+        return scope.ForEach(types, (type, inner) =>
+            type is TypeValue { Type.IsParameter: false } known ? resolve(known.Type, inner) : Value.Unknown
+        );
+
+        static bool HasType(Value value) => value.GetOptions().Any(option => option.Value is TypeValue);
+    }
+
+    private static Value Activate(Call call, CallScope scope)
+    {
+        var given = (call.Arguments.LastOrDefault()?.Value as Instance)?.Elements?.ConvertAll(element => element.Value) ?? [];
+        return ForEachType(call, scope, (type, inner) =>
+            given.Count == 0 ? scope.Graph.Services.Activate(type, inner) : scope.Graph.Services.Construct(type, given, inner)
+        );
+    }
+
+    private static Value? Register(Call call, CallScope scope)
+    {
+        var kind = call.Name.StartsWith("TryAdd", StringComparison.Ordinal) ? RegistrationKind.TryAdd : RegistrationKind.Add;
+        switch (call.Name)
+        {
+            case var name when RegistrationNames.Contains(name):
+                return Add(Describe(call, scope), kind, call, scope);
+            case "Decorate" or "TryDecorate":
+                return Add(Describe(call, scope), RegistrationKind.Decorate, call, scope);
+            case "RemoveAll" when call.ReceiverType?.Name == "IServiceCollection":
+                return Add(Describe(call, scope), RegistrationKind.Remove, call, scope);
+            case "AddHostedService":
+                var hosted = Describe(call, scope)
+                    .Map(value =>
+                        value is ServiceDescription own
+                            ? own with
+                            {
+                                Service = scope.Types.GetByName(HostedService),
+                                IsSingleton = true,
+                            }
+                            : value
+                    );
+                return Add(hosted, kind, call, scope);
+            case "Add"
+            or "TryAdd"
+            or "TryAddEnumerable"
+            or "Replace"
+            or "Insert" when GetDescriptors(call, scope) is [_, ..] descriptors:
+                kind = call.Name == "TryAddEnumerable" ? RegistrationKind.Add : kind;
+                descriptors.ForEach(descriptor =>
+                    Add(descriptor.Value, kind, call with { Condition = call.Condition.And(descriptor.Condition) }, scope)
+                );
+                return call.Receiver;
+            case "AddDbContext" or "AddDbContextPool" when call.TypeArguments is [var contract, var context]:
+                scope.Graph.Services.Add(new(contract, call) { Implementation = context });
+                return null;
+            default:
+                return call.ReceiverType?.Name == "ServiceDescriptor" ? Describe(call, scope) : RegisterWithAutofac(call, scope);
+        }
+    }
+
+    private static List<Element> GetDescriptors(Call call, CallScope scope) =>
+        [
+            .. call
+                .Values.SelectMany(value =>
+                    value is Instance ? CollectionIntrinsics.GetElements(value, scope) : [new Element(value, Condition.True)]
+                )
+                .Where(element => element.Value is ServiceDescription),
+        ];
+
+    private static Value Add(Value descriptors, RegistrationKind kind, Call call, CallScope scope)
+    {
+        foreach (var (value, condition) in descriptors.GetOptions())
+        {
+            if (value is ServiceDescription registration)
+            {
+                scope.Graph.Services.Add(
+                    registration with
+                    {
+                        Kind = kind,
+                        Call = call with { Condition = call.Condition.And(condition) },
+                    }
+                );
+            }
+        }
+
+        return call.Receiver ?? Value.Unknown;
+    }
+
+    /// <summary>Reads the service, implementation, factory, instance and key from the arguments of a registration.</summary>
+    private static Value Describe(Call call, CallScope scope)
+    {
+        var arguments = call
+            .Arguments.Where(argument => argument.Value is not EnumMember || call.Name.Contains("Keyed"))
+            .ToList();
+        var key = call.Name.Contains("Keyed") ? arguments.Find(argument => argument.Value is not TypeValue) : null;
+        arguments.Remove(key!);
+        var isSingleton =
+            call.Name.EndsWith("Singleton", StringComparison.Ordinal) || call.Values.Contains(new EnumMember("Singleton"));
+        var typeArguments = arguments.FindAll(argument =>
+            argument.Type?.Name is nameof(Type) or "TypeInfo" || argument.Value is TypeValue
+        );
+        var source = arguments.Except(typeArguments).FirstOrDefault();
+        List<Value> types =
+        [
+            .. call.TypeArguments.Select(type => new TypeValue(type)),
+            .. typeArguments.Select(argument => argument.Value),
+        ];
+        if (types.Count == 0 && InferServiceType(source, scope) is { } inferred)
+        {
+            types.Add(new TypeValue(inferred));
+        }
+
+        return types.Count == 0
+            ? Value.Unknown
+            : types[0]
+                .Map(service => (types.Count > 1 ? types[1] : service).Map(implementation => Create(service, implementation)));
+
+        Value Create(Value service, Value implementation) =>
+            service is TypeValue { Type: { IsParameter: false } type } && implementation is TypeValue concrete
+                ? new ServiceDescription(type, call)
+                {
+                    Key = key?.Value,
+                    Implementation = source is null ? concrete.Type : null,
+                    Source = source?.Value,
+                    IsSingleton = isSingleton,
+                }
+                : Value.Unknown;
+    }
+
+    /// <summary>Returns the type that the compiler would infer for an unbound registration of a factory or an instance.</summary>
+    private static ClosedType? InferServiceType(Argument? source, CallScope scope) =>
+        source?.Value switch
+        {
+            Closure factory => scope.Types.Close(factory.Method.ReturnType, factory.Types)
+                ?? ((scope with { Edges = null }).Invoke(factory) as Instance)?.Type,
+            Instance instance => source.Type ?? instance.Type,
+            _ => source?.Type,
+        };
+
+    private static Value? RegisterWithAutofac(Call call, CallScope scope)
+    {
+        if (call.Receiver is ServiceDescription component)
+        {
+            var exposed = call.Name switch
+            {
+                "As" => call.GetNamedTypes()
+                    .Concat(
+                        call.Values.SelectMany(value => CollectionIntrinsics.GetElements(value, scope))
+                            .Select(e => (e.Value as TypeValue)?.Type)
+                            .OfType<ClosedType>()
+                    ),
+                "AsImplementedInterfaces" => component.Service.Supertypes.Skip(1).Where(type => type.IsInterface),
+                _ => [],
+            };
+            foreach (var service in exposed.Where(type => type.Symbol.TypeKind != TypeKind.Array).ToList())
+            {
+                scope.Graph.Services.Add(component with { Service = service });
+            }
+
+            return component;
+        }
+
+        if (call.ReceiverType?.Name != "ContainerBuilder")
+        {
+            return null;
+        }
+
+        if (call.Name == "RegisterModule")
+        {
+            var module = call.TypeArguments is [var type] ? scope.Graph.Services.Activate(type, scope) : call[0];
+            scope.CallByName(module, "Load");
+            return Value.Unknown;
+        }
+
+        if (call.Name is not ("RegisterType" or "RegisterGeneric" or "RegisterInstance" or "Register"))
+        {
+            return null;
+        }
+
+        var registration = Describe(call, scope);
+        Add(registration, RegistrationKind.Add, call, scope);
+        return registration;
+    }
+}

@@ -1,0 +1,426 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>
+/// Dependency injection: which object stands behind a service type. A source interface without a known registration stands for
+/// its implementations, because a library can register them by scanning.
+/// </summary>
+internal sealed class ServiceResolver(CallGraph graph)
+{
+    private const string SingletonReason = "it is used only when a singleton is created";
+
+    private readonly Dictionary<string, List<ServiceDescription>> _registrations = new(StringComparer.Ordinal);
+    private readonly Dictionary<object, (CallNode Node, Value? Value)> _objects = [];
+
+    public OptionsResolver Options { get; } = new(graph);
+
+    /// <summary>Returns the key that <c>[FromKeyedServices]</c> gives to a parameter; null if it has none.</summary>
+    public static Value? GetKey(ISymbol parameter, CallGraph graph) =>
+        parameter
+            .GetAttributes()
+            .FirstOrDefault(a => a.ApplicationSyntaxReference is not null && a.Is("FromKeyedServices"))
+            ?.ToCall(graph)[0];
+
+    public void Add(ServiceDescription registration)
+    {
+        _registrations.GetOrNew(registration.Service.Name).Add(registration);
+        _objects.Clear();
+    }
+
+    /// <summary>Simplifies the conditions of all registrations, given that the host has started.</summary>
+    public void Assume(Condition hostCondition)
+    {
+        foreach (var list in _registrations.Values.Where(_ => !hostCondition.IsTrue))
+        {
+            for (var index = 0; index < list.Count; index++)
+            {
+                var call = list[index].Call;
+                list[index] = list[index] with { Call = call with { Condition = call.Condition.Assume(hostCondition) } };
+            }
+        }
+    }
+
+    public bool IsRegistered(ClosedType type) =>
+        _registrations.TryGetValue(type.Name, out var all) && all.Exists(r => r.Service.Matches(type));
+
+    /// <summary>Returns true if <see cref="Infer"/> knows more about a library type than its name.</summary>
+    public bool CanInfer(ClosedType type) =>
+        ConfigurationIntrinsics.IsConfiguration(type) || IsRegistered(type) || graph.Dependencies.FindByType(type) is not null;
+
+    /// <summary>Returns what an unknown value can be, given its static type.</summary>
+    public Value Infer(ClosedType type, CallScope scope)
+    {
+        if (
+            IsRegistered(type)
+            && type.Name != "IHostedService"
+            && !(type.IsSystem && type.Name != "HttpClient" && graph.Dependencies.FindByType(type) is null)
+        )
+        {
+            return Resolve(type, scope);
+        }
+
+        return CreateBuiltIn(type, null)
+            ?? (IsImplementedInSource(type) ? graph.Types.GetPlaceholder(type, isExact: false) : Value.Unknown);
+    }
+
+    /// <summary>Returns the service of a type, and adds an edge to the code that creates it.</summary>
+    /// <param name="type">The service type.</param>
+    /// <param name="scope">The code that requests it.</param>
+    /// <param name="key">The key of a keyed service.</param>
+    /// <param name="isOptional">True if the result is null where the service is not registered.</param>
+    public Value Resolve(ClosedType type, CallScope scope, Value? key = null, bool isOptional = false) =>
+        GetOrCreate((type, key, isOptional), scope, inner =>
+        {
+            var registrations = FindRegistrations(type, key, prefersClosed: true);
+            var value =
+                registrations.Count == 0 ? ResolveUnregistered(type, key, inner) : Select(type, registrations, isOptional, inner);
+            return value.Map(option => option.IsUnknown ? CreateBuiltIn(type, key) ?? option : option);
+        });
+
+    /// <summary>Returns all services of a type, as a sequence.</summary>
+    public Value ResolveAll(ClosedType type, CallScope scope, Value? key = null) => GetOrCreate((type, key), scope, inner =>
+        {
+            var elements = GetAll(type, key, inner)
+                .ConvertAll(service => new Element(service.Value, service.Registration.Call.Condition));
+            if (elements.Count == 0 && IsImplementedInSource(type))
+            {
+                elements =
+                [
+                    .. FindImplementations(type)
+                        .Select(implementation => new Element(Activate(implementation, inner), Condition.True)),
+                ];
+            }
+
+            return Instance.CreateSequence(elements, hasUnknownElements: elements.Count == 0 && !type.IsSource);
+        });
+
+    /// <summary>Returns each registration of a type with its object.</summary>
+    public List<(ServiceDescription Registration, Value Value)> GetAll(ClosedType type, Value? key, CallScope scope)
+    {
+        var registrations = FindRegistrations(type, key, prefersClosed: false);
+        var removed = registrations.FindLastIndex(registration =>
+            registration is { Kind: RegistrationKind.Remove, Call.Condition.IsTrue: true }
+        );
+        return
+        [
+            .. registrations
+                .Skip(removed + 1)
+                .Where(
+                    (registration, index) =>
+                        registration.Kind == RegistrationKind.Add || (registration.Kind == RegistrationKind.TryAdd && index == 0)
+                )
+                .Select(registration =>
+                    (registration, Create(registration, type, null, scope.When(registration.Call.Condition)))
+                ),
+        ];
+    }
+
+    /// <summary>Creates an object of a class by constructor injection, whether or not the class is registered.</summary>
+    public Value Activate(ClosedType type, CallScope scope) => GetOrCreate(type, scope, inner => Construct(type, [], inner));
+
+    /// <summary>Calls the constructor with the most parameters. Given objects are used where their types fit.</summary>
+    public Value Construct(ClosedType type, IReadOnlyList<Value> given, CallScope scope)
+    {
+        if (!type.IsSource || !type.IsConcrete)
+        {
+            return CreateBuiltIn(type, null) ?? Value.Unknown;
+        }
+
+        var constructor = ((INamedTypeSymbol)type.Symbol)
+            .InstanceConstructors.OrderByDescending(candidate => candidate.DeclaredAccessibility == Accessibility.Public)
+            .ThenByDescending(candidate => candidate.Parameters.Length)
+            .FirstOrDefault();
+        var remaining = given.ToList();
+        var arguments = (constructor?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty).Select(parameter =>
+            GetArgument(parameter, graph.Types.Close(parameter.Type, type.Bindings), remaining, scope)
+        );
+        var location = type.Symbol.DeclaringSyntaxReferences[0].GetSyntax(graph.Program.CancellationToken);
+        var call = new Call(CallKind.Construction, type.Name, location)
+        {
+            Method = constructor,
+            Arguments = Call.CreateArguments([.. arguments]),
+        };
+        var instance = (Instance)graph.Dispatcher.Construct(call, type, scope with { Location = location });
+        instance.IsPinned = true;
+        graph.ReachedTypes.Add(type.Definition);
+        return instance;
+    }
+
+    private static bool Fits(Value value, ClosedType type) =>
+        value
+            .GetOptions()
+            .Any(option =>
+                option.Value switch
+                {
+                    Instance { Type: { } own } => own.IsSubtypeOf(type) && type.Symbol.SpecialType != SpecialType.System_Object,
+                    Function => type.Symbol.TypeKind == TypeKind.Delegate,
+                    Setting { IsSection: false } or Constant or TextValue or EnumMember => type.IsScalar,
+                    _ => false,
+                }
+            );
+
+    private Value GetArgument(IParameterSymbol parameter, ClosedType? type, List<Value> given, CallScope scope)
+    {
+        if (type is not null && given.FindIndex(value => Fits(value, type)) is >= 0 and var index)
+        {
+            var value = given[index];
+            given.RemoveAt(index);
+            return value;
+        }
+
+        if (type is null or { IsScalar: true } or { IsParameter: true })
+        {
+            return Value.Unknown;
+        }
+
+        return type.Name == "RequestDelegate"
+            ? Value.NextStep
+            : Resolve(type, scope, GetKey(parameter, graph), parameter.IsOptional);
+    }
+
+    /// <summary>Evaluates the creation of a service once, in a node of its own. A service that requires itself is unknown.</summary>
+    private Value GetOrCreate(object key, CallScope scope, Func<CallScope, Value> create)
+    {
+        if (!_objects.TryGetValue(key, out var entry))
+        {
+            var inner = graph.CreateScope(scope.Location);
+            _objects[key] = (inner.Node, null);
+            _objects[key] = entry = (inner.Node, graph.TrySpend(1) ? create(inner) : Value.Unknown);
+        }
+
+        if (entry.Node.Edges.Count > 0 || entry.Value is null)
+        {
+            scope.AsCallback().AddEdge(entry.Node);
+        }
+
+        return entry.Value ?? Value.Unknown;
+    }
+
+    private List<ServiceDescription> FindRegistrations(ClosedType type, Value? key, bool prefersClosed)
+    {
+        if (!_registrations.TryGetValue(type.Name, out var named))
+        {
+            return [];
+        }
+
+        var matching = named.FindAll(registration =>
+            registration.Service.Matches(type)
+            && (
+                registration.Key is null
+                    ? key is null
+                    : key is not null && !Operators.TestEqual(registration.Key, key).WhenTrue.IsFalse
+            )
+            && (
+                !registration.IsOpenGeneric
+                || registration.Implementation is not { IsSource: true } open
+                || graph.Types.CloseAs(open, type) is not null
+            )
+        );
+        if (key is not null && !(key is Constant or EnumMember))
+        {
+            matching = SelectByKey(matching, key, type);
+        }
+
+        var hasClosed =
+            prefersClosed
+            && matching.Exists(registration => !registration.IsOpenGeneric && registration.Kind != RegistrationKind.Decorate);
+        return hasClosed
+            ? matching.FindAll(registration => !registration.IsOpenGeneric || registration.Kind == RegistrationKind.Decorate)
+            : matching;
+    }
+
+    /// <summary>Makes each keyed registration conditional on a key that is a setting or unknown.</summary>
+    private static List<ServiceDescription> SelectByKey(List<ServiceDescription> registrations, Value key, ClosedType type)
+    {
+        var choices = Condition.CreateChoice(
+            $"key {type.Id}",
+            Math.Max(registrations.Count, 1),
+            CallDispatcher.UnknownClassReason
+        );
+        return
+        [
+            .. registrations.Select(
+                (registration, index) =>
+                {
+                    var test = Operators.TestEqual(registration.Key!, key);
+                    var condition = test.WhenTrue.And(test.WhenFalse.Not().Or(choices[index]));
+                    return registration with
+                    {
+                        Call = registration.Call with { Condition = registration.Call.Condition.And(condition) },
+                    };
+                }
+            ),
+        ];
+    }
+
+    /// <summary>Applies the rule that the last registration wins, for registrations that have conditions.</summary>
+    private Value Select(ClosedType type, List<ServiceDescription> registrations, bool isOptional, CallScope scope)
+    {
+        var winners = new List<(ServiceDescription Registration, Condition Condition, int Index)>();
+        var registered = Condition.False;
+        foreach (var (registration, index) in registrations.Select((registration, index) => (registration, index)))
+        {
+            var condition = registration.Kind switch
+            {
+                RegistrationKind.TryAdd => registration.Call.Condition.And(registered.Not()),
+                _ => registration.Call.Condition,
+            };
+            winners = winners.ConvertAll(winner => winner with { Condition = winner.Condition.And(condition.Not()) });
+            registered =
+                registration.Kind == RegistrationKind.Remove ? registered.And(condition.Not()) : registered.Or(condition);
+            if (registration.Kind != RegistrationKind.Remove)
+            {
+                winners.Add((registration, condition, index));
+            }
+        }
+
+        var options = new List<Option>();
+        foreach (var (registration, own, index) in winners.Where(winner => !winner.Condition.IsFalse))
+        {
+            // A required service exists, or its user would fail for a reason that is not an outage.
+            var condition = options.Count == 0 && !isOptional ? own.Or(registered.Not().And(own.GetPossibleSettings())) : own;
+            var inner = scope.When(condition);
+            var decorated =
+                registration.Kind == RegistrationKind.Decorate
+                    ? SelectDecorated(type, registrations.GetRange(0, index), inner)
+                    : null;
+            options.Add(new(Create(registration, type, decorated, inner), condition));
+        }
+
+        return Union.Create(isOptional ? options.Append(new(Value.Null, registered.Not())) : options);
+    }
+
+    private Value SelectDecorated(ClosedType type, List<ServiceDescription> earlier, CallScope scope) =>
+        earlier.Count > 0 ? Select(type, earlier, isOptional: false, scope) : ResolveUnregistered(type, null, scope);
+
+    private Value Create(ServiceDescription registration, ClosedType service, Value? decorated, CallScope scope)
+    {
+        if (
+            registration.Source is { } instance && !Call.IsFunction(instance)
+            || service.Symbol.TypeKind == TypeKind.Delegate && IsDelegateInstance(registration)
+        )
+        {
+            return registration.Source!;
+        }
+
+        var owner = scope with { Location = registration.Call.NameSyntax };
+        owner = registration.IsSingleton ? owner.LimitTo(Need.Start, SingletonReason) : owner;
+        return GetOrCreate((registration, service), owner, inner =>
+            graph.CreateObjects(registration.IsSingleton, () => Instantiate(registration, service, decorated, inner))
+        );
+    }
+
+    /// <summary>Tells a delegate that is the service itself from a factory, which takes the service provider.</summary>
+    private static bool IsDelegateInstance(ServiceDescription registration) =>
+        registration.Source is Function { Method.Parameters: not [{ Type.Name: nameof(IServiceProvider) or "" or "?" }, ..] };
+
+    private Value Instantiate(ServiceDescription registration, ClosedType service, Value? decorated, CallScope scope)
+    {
+        if (registration.Source is { } factory)
+        {
+            var created = scope.Invoke(factory, decorated ?? Value.Unknown, registration.Key ?? Value.Unknown);
+            foreach (
+                var instance in created
+                    .GetOptions()
+                    .Select(option => option.Value)
+                    .OfType<Instance>()
+                    .Where(instance => !instance.IsPlaceholder)
+            )
+            {
+                instance.IsPinned = true;
+            }
+
+            return created is Aborted ? Value.Unknown : created;
+        }
+
+        var type = registration.Implementation!;
+        type = registration.IsOpenGeneric ? graph.Types.CloseAs(type, service) ?? type : type;
+        if (registration.HttpRegistrations is not { } http)
+        {
+            return Construct(type, decorated is null ? [] : [decorated], scope);
+        }
+
+        // Refit and gRPC generate the class, so the service itself is the client.
+        var isGenerated = !type.IsSource || !type.IsConcrete || type.FindLibraryType("ClientBase") is not null;
+        var client = new Instance(isGenerated ? type : graph.Types.GetByName("System.Net.Http.HttpClient")) { IsExact = true };
+        HttpClients.Configure(http, client, scope);
+        return isGenerated ? client : Construct(type, [client], scope);
+    }
+
+    private Value ResolveUnregistered(ClosedType type, Value? key, CallScope scope)
+    {
+        if (type is { IsSystem: true, Arguments: [var argument] })
+        {
+            return type.Name switch
+            {
+                "IEnumerable" or "IReadOnlyList" or "IReadOnlyCollection" or "IList" or "ICollection" => ResolveAll(
+                    argument,
+                    scope,
+                    key
+                ),
+                _ => Value.Unknown,
+            };
+        }
+
+        if (type is { IsSource: true, IsConcrete: true })
+        {
+            return Activate(type, scope);
+        }
+
+        var implementations = IsImplementedInSource(type) ? FindImplementations(type) : [];
+        if (implementations.Count == 0 || (!type.IsSource && graph.Dependencies.FindByType(type) is not null))
+        {
+            // The object records that the service comes from a package that was not found.
+            return CreateBuiltIn(type, key) ?? (type.IsMissing ? new Instance(type) { IsPinned = true } : Value.Unknown);
+        }
+
+        var choices = Condition.CreateChoice($"service {type.Id}", implementations.Count, CallDispatcher.UnknownClassReason);
+        return Union.Create([
+            .. implementations.Zip(choices, (implementation, choice) =>
+                new Option(Activate(implementation, scope.When(choice)), choice)
+            ),
+        ]);
+    }
+
+    /// <summary>Returns the classes that implement a service, without its decorators. A closed class wins over an open generic one.</summary>
+    private List<ClosedType> FindImplementations(ClosedType service)
+    {
+        var all = graph.Types.GetImplementations(service).ToList();
+        var inner = all.FindAll(type =>
+            !((INamedTypeSymbol)type.Symbol)
+                .InstanceConstructors.SelectMany(constructor => constructor.Parameters)
+                .Any(parameter =>
+                    graph.Types.Close(parameter.Type, type.Bindings)?.Matches(service) == true
+                    && parameter.Type.TypeKind != TypeKind.TypeParameter
+                )
+        );
+        return inner.Count > 0 ? inner : all;
+    }
+
+    private bool IsImplementedInSource(ClosedType type) =>
+        type.IsSource
+        || (
+            !type.IsSystem
+            && !type.IsInNamespace("Microsoft")
+            && !type.IsParameter
+            && graph.Types.GetClassesBelow(type.Name).Any()
+        );
+
+    /// <summary>Returns the configuration, or a client. Returns null for other types.</summary>
+    private Value? CreateBuiltIn(ClosedType type, Value? key)
+    {
+        if (ConfigurationIntrinsics.IsConfiguration(type))
+        {
+            return Setting.Root;
+        }
+
+        // A typed client is an ordinary class. Only its HttpClient is a client.
+        var isOrdinary =
+            type.IsSource
+            && (
+                type.IsInterface
+                    ? graph.Types.GetImplementations(type).Length > 0
+                    : type.Supertypes.All(s => s.IsSource || s.IsInterface || s.IsSystem)
+            );
+        return isOrdinary ? null : graph.Dependencies.FindByType(type, key)?.GetClient(type);
+    }
+}

@@ -1,0 +1,87 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>
+/// Resolves calls whose receiver is unknown, once all entry points have been evaluated. An unknown delegate can be any function
+/// that was stored under the same name, and a dynamic call can reach any method with its name.
+/// </summary>
+internal sealed class StoredDelegates(CallGraph graph)
+{
+    private readonly Dictionary<string, HashSet<Function>> _functions = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (CallScope Scope, HashSet<Function> Invoked)> _invocations = new(StringComparer.Ordinal);
+    private ILookup<string, ClosedMethod>? _methods;
+
+    /// <summary>Returns the name under which a class keeps the functions of its collections.</summary>
+    public static string GetCollectionName(CallScope scope) => scope.Node.Context?.Body.Method?.ContainingType.Name + "[]";
+
+    /// <summary>Records the functions among the alternatives of a stored value.</summary>
+    public void Add(string name, Value value)
+    {
+        foreach (var function in value.GetOptions().Select(option => option.Value).OfType<Function>())
+        {
+            _functions.GetOrNew(name).Add(function);
+        }
+    }
+
+    /// <summary>Adds edges to the functions that an unknown delegate can be, including those that are stored later.</summary>
+    public void AddUnresolvedInvocation(Call call, CallScope scope)
+    {
+        var target = call.Syntax.Parent is ConditionalAccessExpressionSyntax access
+            ? access.Expression
+            : (call.Syntax as InvocationExpressionSyntax)?.Expression;
+        if (target is MemberAccessExpressionSyntax { Name.Identifier.ValueText: nameof(Action.Invoke), Expression: var inner })
+        {
+            target = inner;
+        }
+
+        foreach (var name in new[] { target?.GetLastToken().ValueText ?? "", GetCollectionName(scope) })
+        {
+            var node = _invocations.GetOrAdd(name, _ => (graph.CreateScope(call.Syntax), [])).Scope.Node;
+            scope.AsCallback().LimitTo(Need.Unknown, "the target of the delegate could not be determined").AddEdge(node);
+        }
+    }
+
+    /// <summary>Calls every public source method that has the name of a call and accepts its arguments.</summary>
+    /// <param name="call">The call.</param>
+    /// <param name="matchesArguments">False if the arguments are unknown, as with reflection.</param>
+    /// <param name="scope">The caller, limited to <see cref="Need.Unknown"/>.</param>
+    public void CallAllNamed(Call call, bool matchesArguments, CallScope scope)
+    {
+        _methods ??= graph
+            .Types.SourceTypes.SelectMany(
+                type => type.Symbol.GetMembers().OfType<IMethodSymbol>(),
+                (type, method) => new ClosedMethod(method, type)
+            )
+            .Where(candidate => candidate.Method is { MethodKind: MethodKind.Ordinary, IsAbstract: false })
+            .ToLookup(candidate => candidate.Method.Name, StringComparer.Ordinal);
+        foreach (var candidate in _methods[call.Name])
+        {
+            var isCallable =
+                candidate.Method is { IsStatic: false, DeclaredAccessibility: Accessibility.Public or Accessibility.Internal };
+            if (!matchesArguments || (isCallable && Overloads.Select([candidate.Method], call, graph.Types).Any()))
+            {
+                scope.AsCallback().CallMethod(graph.Types.GetPlaceholder(candidate.Owner, isExact: false), candidate);
+            }
+        }
+    }
+
+    /// <summary>Evaluates the stored functions for the unresolved invocations, until no new ones appear.</summary>
+    public void Resolve()
+    {
+        var isChanged = true;
+        while (isChanged)
+        {
+            isChanged = false;
+            foreach (var name in _invocations.Keys.Where(_functions.ContainsKey).ToList())
+            {
+                var (scope, invoked) = _invocations[name];
+                foreach (var function in _functions[name].ToList().Where(invoked.Add))
+                {
+                    isChanged = true;
+                    scope.Invoke(function);
+                }
+            }
+
+            graph.RunDeferred();
+        }
+    }
+}

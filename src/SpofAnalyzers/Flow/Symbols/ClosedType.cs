@@ -1,0 +1,172 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>The type that a type parameter stands for, followed by further bindings.</summary>
+internal sealed record TypeBinding(string Name, ClosedType Type, TypeBinding? Next)
+{
+    /// <summary>Adds bindings to a list. Parameters without an argument stay unbound.</summary>
+    public static TypeBinding? Bind(
+        TypeBinding? outer,
+        IEnumerable<ITypeParameterSymbol> parameters,
+        IEnumerable<ClosedType> arguments
+    ) =>
+        parameters
+            .Zip(arguments, (parameter, argument) => (parameter.Name, Type: argument))
+            .Aggregate(outer, (next, binding) => new(binding.Name, binding.Type, next));
+
+    public ClosedType? Find(string name) => Name == name ? Type : Next?.Find(name);
+
+    public int GetLargestSize() => Math.Max(Type.Size, Next?.GetLargestSize() ?? 0);
+}
+
+/// <summary>
+/// A type with its type arguments. The compilations of a program can have different symbols for one type, but they share one
+/// <see cref="ClosedType"/>, so references can be compared.
+/// </summary>
+internal sealed class ClosedType
+{
+    private readonly TypeTable _table;
+    private ClosedType[]? _supertypes;
+    private TypeBinding? _bindings;
+
+    /// <summary>Creates a type. Only <see cref="TypeTable"/> calls this constructor.</summary>
+    public ClosedType(TypeTable table, int id, ITypeSymbol symbol, ClosedType? definition, ClosedType[] arguments)
+    {
+        _table = table;
+        Id = id;
+        Symbol = symbol;
+        Definition = definition ?? this;
+        Arguments = arguments;
+        Size = 1 + arguments.Sum(argument => argument.Size);
+        IsSource = definition?.IsSource ?? IsDeclaredInSource(symbol);
+    }
+
+    public int Id { get; }
+
+    /// <summary>The symbol of the generic definition.</summary>
+    public ITypeSymbol Symbol { get; }
+
+    /// <summary>The type without arguments.</summary>
+    public ClosedType Definition { get; }
+
+    /// <summary>The type arguments, starting with those of containing types. An array has its element type.</summary>
+    public ClosedType[] Arguments { get; }
+
+    /// <summary>The number of type names in it.</summary>
+    public int Size { get; }
+
+    public string Name => Symbol.Name;
+
+    public bool IsSource { get; }
+
+    /// <summary>True for a type that the compiler could not resolve, usually because its package is missing. Only its name is known.</summary>
+    public bool IsMissing => Symbol.TypeKind == TypeKind.Error;
+
+    public bool IsParameter => Symbol.TypeKind == TypeKind.TypeParameter;
+
+    public bool IsInterface => Symbol.TypeKind == TypeKind.Interface;
+
+    /// <summary>True for a class or structure that can be instantiated.</summary>
+    public bool IsConcrete => Symbol is { TypeKind: TypeKind.Class or TypeKind.Struct, IsAbstract: false, IsStatic: false };
+
+    /// <summary>True for a type of the base class library.</summary>
+    public bool IsSystem => !IsSource && !IsMissing && (Symbol.TypeKind == TypeKind.Array || IsInNamespace(nameof(System)));
+
+    /// <summary>True for a type whose values contain no object that the analysis tracks, such as a string or a number.</summary>
+    public bool IsScalar =>
+        Symbol.TypeKind == TypeKind.Enum
+        || Symbol.SpecialType is >= SpecialType.System_Void and <= SpecialType.System_String
+        || (IsSystem && (Name == nameof(Uri) || (Symbol.IsValueType && Arguments.All(argument => argument.IsScalar))));
+
+    /// <summary>What its type parameters stand for.</summary>
+    public TypeBinding? Bindings => _bindings ??= TypeBinding.Bind(null, TypeTable.GetTypeParameters(Symbol), Arguments);
+
+    public ClosedType? BaseType => _table.Close(Symbol.BaseType, Bindings);
+
+    /// <summary>The type itself, then its base classes, then its interfaces.</summary>
+    public ClosedType[] Supertypes => _supertypes ??= FindSupertypes();
+
+    /// <summary>Returns the supertype with a simple name that a library declares; null if there is none.</summary>
+    public ClosedType? FindLibraryType(string name) => Supertypes.FirstOrDefault(type => !type.IsSource && type.Name == name);
+
+    /// <summary>Returns true if the type has a full name, without arity. A missing type is compared by its simple name.</summary>
+    public bool HasName(string fullName)
+    {
+        var start = fullName.LastIndexOf('.') + 1;
+        return Name == fullName.Substring(start)
+            && (IsMissing || start == 0 || Symbol.ContainingNamespace?.ToDisplayString() == fullName.Substring(0, start - 1));
+    }
+
+    /// <summary>Returns true if its outermost namespace has a name.</summary>
+    public bool IsInNamespace(string root)
+    {
+        var space = Symbol.ContainingNamespace;
+        while (space?.ContainingNamespace is { IsGlobalNamespace: false } outer)
+        {
+            space = outer;
+        }
+
+        return space?.Name == root;
+    }
+
+    /// <summary>Returns true if a value of this type converts to another by reference. Unbound type parameters match any type.</summary>
+    public bool IsSubtypeOf(ClosedType other) =>
+        other.Symbol.SpecialType == SpecialType.System_Object || Supertypes.Any(type => type.IsVariantOf(other));
+
+    /// <summary>Returns true if two types are the same, apart from unbound type parameters and omitted arguments.</summary>
+    public bool Matches(ClosedType other) =>
+        this == other
+        || IsParameter
+        || other.IsParameter
+        || (HasDefinitionOf(other) && Arguments.Zip(other.Arguments, (first, second) => first.Matches(second)).All(same => same));
+
+    /// <summary>Returns true for the same generic definition. A package can be missing in one project and present in another.</summary>
+    public bool HasDefinitionOf(ClosedType other) =>
+        Definition == other.Definition || ((IsMissing || other.IsMissing) && Symbol.MetadataName == other.Symbol.MetadataName);
+
+    public override string ToString() => Arguments.IsEmpty ? Name : $"{Name}<{string.Join<ClosedType>(", ", Arguments)}>";
+
+    private static bool IsDeclaredInSource(ITypeSymbol symbol) =>
+        symbol is INamedTypeSymbol { TypeKind: not TypeKind.Error, IsAnonymousType: false, IsTupleType: false }
+        && symbol.Locations.Any(location => location.IsInSource);
+
+    private bool IsVariantOf(ClosedType other)
+    {
+        if (Matches(other))
+        {
+            return true;
+        }
+
+        if (Definition != other.Definition || Symbol is not INamedTypeSymbol named || named.Arity != Arguments.Length)
+        {
+            return false;
+        }
+
+        return named.TypeParameters.All(parameter =>
+            (parameter.Variance, Arguments[parameter.Ordinal], other.Arguments[parameter.Ordinal]) switch
+            {
+                (VarianceKind.Out, var own, var wanted) => own.Supertypes.Any(wanted.Matches),
+                (VarianceKind.In, var own, var wanted) => wanted.Supertypes.Any(own.Matches),
+                var (_, own, wanted) => own.Matches(wanted),
+            }
+        );
+    }
+
+    private ClosedType[] FindSupertypes()
+    {
+        var all = new List<ClosedType>();
+        for (var type = this; type is not null && !all.Contains(type); type = type.BaseType)
+        {
+            all.Add(type);
+        }
+
+        // AllInterfaces omits the interfaces that could not be resolved.
+        for (var index = 0; index < all.Count && all.Count < InterpreterLimits.TypeSize; index++)
+        {
+            var type = all[index];
+            var interfaces = type.Symbol.Interfaces.Select(contract => _table.Close(contract, type.Bindings));
+            all.AddRange([.. interfaces.OfType<ClosedType>().Except(all)]);
+        }
+
+        return [.. all];
+    }
+}

@@ -1,0 +1,138 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>A method with the closed type that declares it.</summary>
+internal sealed record ClosedMethod(IMethodSymbol Method, ClosedType Owner);
+
+/// <summary>Finds the method that a call runs on an object of a known class.</summary>
+internal sealed class MemberLookup(TypeTable types)
+{
+    private readonly Dictionary<(ClosedType, ClosedType?), Dictionary<IMethodSymbol, ClosedMethod?>> _targets = [];
+
+    /// <summary>Returns true if a call of the method depends on the class of its receiver.</summary>
+    public static bool IsOverridable(IMethodSymbol method) => method.IsAbstract || method.IsVirtual || method.IsOverride;
+
+    /// <summary>Returns true if a method accepts a number of arguments.</summary>
+    public static bool Accepts(IMethodSymbol method, int count) =>
+        count >= method.Parameters.Count(parameter => !parameter.IsOptional && !parameter.IsParams)
+        && (count <= method.Parameters.Length || method.Parameters.Any(parameter => parameter.IsParams));
+
+    /// <summary>Returns the source methods of a class with a name, most derived first. Overridden methods are left out.</summary>
+    public static IEnumerable<ClosedMethod> FindByName(ClosedType type, string name) =>
+        GetMethods(type, owner => owner.Symbol.GetMembers(name).Concat(GetExplicitImplementations(owner, name)));
+
+    /// <summary>Returns the source methods that a class declares or inherits. Overridden methods are left out.</summary>
+    public static IEnumerable<ClosedMethod> GetMethods(ClosedType type) => GetMethods(type, owner => owner.Symbol.GetMembers());
+
+    /// <summary>Returns the field or property of a source class with a name; null if there is none.</summary>
+    public static ISymbol? FindValueMember(ClosedType type, string name) =>
+        type
+            .Supertypes.Where(owner => owner.IsSource)
+            .SelectMany(owner => owner.Symbol.GetMembers(name))
+            .FirstOrDefault(member => member is IFieldSymbol or IPropertySymbol);
+
+    /// <summary>Performs virtual dispatch.</summary>
+    /// <param name="type">The class of the receiver.</param>
+    /// <param name="method">The method that the compiler has bound.</param>
+    /// <param name="declaringType">The closed type that declares that method.</param>
+    /// <returns>The override or implementation, which can belong to a library; null if the class has no such method.</returns>
+    public ClosedMethod? FindTarget(ClosedType type, IMethodSymbol method, ClosedType? declaringType) =>
+        _targets
+            .GetOrAdd((type, declaringType), static _ => new(SymbolEqualityComparer.Default))
+            .GetOrAdd(method.OriginalDefinition, definition => Dispatch(type, definition, declaringType));
+
+    /// <summary>Returns a method with the supertype of a class that declares it; null if the class does not inherit it.</summary>
+    public ClosedMethod? FindOwner(ClosedType type, IMethodSymbol method)
+    {
+        var declaring = types.Close(method.ContainingType.OriginalDefinition, null);
+        var owner = type.Supertypes.FirstOrDefault(supertype => supertype.Definition == declaring?.Definition);
+        return owner is null ? null : new(method.OriginalDefinition, owner);
+    }
+
+    private static IEnumerable<ClosedMethod> GetMethods(ClosedType type, Func<ClosedType, IEnumerable<ISymbol>> getMembers)
+    {
+        var found = new List<ClosedMethod>();
+        foreach (var owner in type.Supertypes.Where(owner => owner.IsSource && (!owner.IsInterface || type.IsInterface)))
+        {
+            var visible = getMembers(owner)
+                .OfType<IMethodSymbol>()
+                .Where(method => !found.Exists(derived => Overrides(derived.Method, method)));
+            found.AddRange([.. visible.Select(method => new ClosedMethod(method, owner))]);
+        }
+
+        return found;
+    }
+
+    private static IEnumerable<ISymbol> GetExplicitImplementations(ClosedType owner, string name) =>
+        owner.Symbol.Interfaces.IsEmpty && owner.BaseType?.IsMissing != true
+            ? []
+            : owner.Symbol.GetMembers().Where(member => member.Name.EndsWith("." + name, StringComparison.Ordinal));
+
+    private static bool Overrides(IMethodSymbol method, IMethodSymbol other)
+    {
+        for (var current = method; current is not null; current = current.OverriddenMethod)
+        {
+            if (IsSameDefinition(current.OriginalDefinition, other.OriginalDefinition))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Compares two symbols that can belong to different compilations.</summary>
+    private static bool IsSameDefinition(IMethodSymbol first, IMethodSymbol second) =>
+        SymbolEqualityComparer.Default.Equals(first, second)
+        || (
+            first.Name == second.Name
+            && first.ContainingType.Name == second.ContainingType.Name
+            && first.GetDocumentationCommentId() == second.GetDocumentationCommentId()
+        );
+
+    private ClosedMethod? Dispatch(ClosedType type, IMethodSymbol method, ClosedType? declaringType)
+    {
+        var slot =
+            method.ContainingType.TypeKind == TypeKind.Interface ? FindImplementation(type, method, declaringType) : method;
+        if (slot is null || FindOwner(type, slot) is not { } inherited)
+        {
+            return null;
+        }
+
+        if (!IsOverridable(slot))
+        {
+            return inherited;
+        }
+
+        // Signatures with missing types do not match across projects, so the compiler does not always link an override.
+        var candidates = FindByName(type, slot.Name).ToList();
+        return candidates.Find(candidate => Overrides(candidate.Method, slot))
+            ?? candidates.Find(candidate => IsUnlinkedOverride(candidate.Method, slot))
+            ?? inherited;
+    }
+
+    private static bool IsUnlinkedOverride(IMethodSymbol method, IMethodSymbol slot) =>
+        method is { IsOverride: true, OverriddenMethod: null } && method.Parameters.Length == slot.Parameters.Length;
+
+    private IMethodSymbol? FindImplementation(ClosedType type, IMethodSymbol method, ClosedType? declaringType)
+    {
+        var contracts = type
+            .Symbol.AllInterfaces.Select(contract => (Symbol: contract, Type: types.Close(contract, type.Bindings)))
+            .Where(contract => contract.Type is not null && contract.Type.Definition == declaringType?.Definition)
+            .OrderByDescending(contract => contract.Type!.Matches(declaringType!))
+            .ToList();
+        var implementation = contracts
+            .SelectMany(contract => contract.Symbol.GetMembers(method.Name).OfType<IMethodSymbol>())
+            .Where(member => IsSameDefinition(member.OriginalDefinition, method))
+            .Select(type.Symbol.FindImplementationForInterfaceMember)
+            .OfType<IMethodSymbol>()
+            .FirstOrDefault();
+        if (implementation is not null || (contracts.Count == 0 && declaringType?.IsSource == true))
+        {
+            return implementation;
+        }
+
+        return FindByName(type, method.Name)
+            .Select(candidate => candidate.Method)
+            .FirstOrDefault(candidate => candidate.Parameters.Length == method.Parameters.Length);
+    }
+}

@@ -1,0 +1,127 @@
+using System.Collections.Concurrent;
+using Microsoft.CodeAnalysis.FlowAnalysis;
+
+namespace SpofAnalyzers.Flow;
+
+/// <summary>The control-flow graph of a method, accessor, lambda, local function or initializer. It is safe for concurrent use.</summary>
+internal sealed class MethodBody
+{
+    private readonly MethodBody? _parent;
+    private readonly Dictionary<CaptureId, IOperation> _captureSources = [];
+    private readonly bool[] _canReturn;
+    private readonly bool[] _isConditional;
+    private ConcurrentDictionary<ControlFlowGraph, MethodBody>? _nested;
+
+    private MethodBody(ControlFlowGraph graph, IMethodSymbol? method, SemanticModel model, MethodBody? parent)
+    {
+        Graph = graph;
+        Method = method;
+        Model = model;
+        _parent = parent;
+        Captured = parent?.Captured ?? new CapturedVariables(graph.OriginalOperation);
+        _canReturn = FindReturningBlocks(graph);
+        _isConditional = FindConditionalBlocks(graph);
+        foreach (var capture in graph.Blocks.SelectMany(block => block.Operations).OfType<IFlowCaptureOperation>())
+        {
+            _captureSources[capture.Id] = capture.Value;
+        }
+    }
+
+    public ControlFlowGraph Graph { get; }
+
+    /// <summary>The method; null for the initializer of a field or property.</summary>
+    public IMethodSymbol? Method { get; }
+
+    public SemanticModel Model { get; }
+
+    public CapturedVariables Captured { get; }
+
+    public SyntaxNode Syntax => Graph.OriginalOperation.Syntax;
+
+    /// <summary>True if an exception does not leave the call, but the task or sequence that it returns.</summary>
+    public bool DefersExceptions => Method is { IsAsync: true, ReturnsVoid: false } || IsIterator;
+
+    public bool IsIterator => Captured.Iterators.Contains(Syntax);
+
+    /// <summary>Binds a declaration. Returns null if the compiler provides no control-flow graph for it.</summary>
+    public static MethodBody? Create(SyntaxNode code, SemanticModel model, CancellationToken cancellationToken)
+    {
+        if (ControlFlowGraph.Create(code, model, cancellationToken) is not { } graph)
+        {
+            return null;
+        }
+
+        var method = code switch
+        {
+            EqualsValueClauseSyntax => null,
+            ArrowExpressionClauseSyntax => (
+                model.GetDeclaredSymbol(code.Parent!, cancellationToken) as IPropertySymbol
+            )?.GetMethod,
+            TypeDeclarationSyntax type => model
+                .GetDeclaredSymbol(type, cancellationToken)
+                ?.InstanceConstructors.FirstOrDefault(IsPrimaryConstructor),
+            _ => model.GetDeclaredSymbol(code, cancellationToken) as IMethodSymbol,
+        };
+        return new(graph, method, model, null);
+    }
+
+    public static bool IsPrimaryConstructor(ISymbol symbol) =>
+        symbol is IMethodSymbol { MethodKind: MethodKind.Constructor, DeclaringSyntaxReferences: [var reference] }
+        && reference.GetSyntax() is TypeDeclarationSyntax;
+
+    public MethodBody GetLambda(IFlowAnonymousFunctionOperation lambda) =>
+        GetNested(Graph.GetAnonymousFunctionControlFlowGraph(lambda), lambda.Symbol);
+
+    /// <summary>Returns the body of a local function that is in scope; null if it has none.</summary>
+    public MethodBody? GetLocalFunction(IMethodSymbol function) =>
+        Graph.LocalFunctions.Contains(function.OriginalDefinition, SymbolEqualityComparer.Default)
+            ? GetNested(Graph.GetLocalFunctionControlFlowGraph(function.OriginalDefinition), function.OriginalDefinition)
+            : _parent?.GetLocalFunction(function);
+
+    /// <summary>Returns the expression that a flow capture holds. An assignment to the capture changes that expression.</summary>
+    public IOperation? GetCaptureSource(CaptureId id) => _captureSources.TryGetValue(id, out var source) ? source : null;
+
+    /// <summary>Returns false if every path from the block ends in a <c>throw</c> statement.</summary>
+    public bool CanReturn(BasicBlock? block) => block is not null && _canReturn[block.Ordinal];
+
+    /// <summary>Returns true if some path through the body skips the block.</summary>
+    public bool IsConditional(BasicBlock block) => _isConditional[block.Ordinal];
+
+    private static bool[] FindReturningBlocks(ControlFlowGraph graph)
+    {
+        // A back edge counts as returning, because an endless loop is not an error path.
+        var result = new bool[graph.Blocks.Length];
+        for (var index = result.Length - 1; index >= 0; index--)
+        {
+            var block = graph.Blocks[index];
+            result[index] =
+                block.Kind == BasicBlockKind.Exit
+                || Continues(block.ConditionalSuccessor)
+                || Continues(block.FallThroughSuccessor);
+        }
+
+        return result;
+
+        bool Continues(ControlFlowBranch? branch) =>
+            branch?.Destination is { } target
+                ? target.Ordinal <= branch.Source.Ordinal || result[target.Ordinal]
+                : branch?.Semantics == ControlFlowBranchSemantics.StructuredExceptionHandling;
+    }
+
+    private static bool[] FindConditionalBlocks(ControlFlowGraph graph)
+    {
+        var result = new bool[graph.Blocks.Length];
+        var farthestTarget = 0;
+        foreach (var block in graph.Blocks)
+        {
+            result[block.Ordinal] = farthestTarget > block.Ordinal;
+            farthestTarget = Math.Max(farthestTarget, block.ConditionalSuccessor?.Destination?.Ordinal ?? 0);
+            farthestTarget = Math.Max(farthestTarget, block.FallThroughSuccessor?.Destination?.Ordinal ?? 0);
+        }
+
+        return result;
+    }
+
+    private MethodBody GetNested(ControlFlowGraph graph, IMethodSymbol method) =>
+        LazyInitializer.EnsureInitialized(ref _nested)!.GetOrAdd(graph, _ => new(graph, method, Model, this));
+}

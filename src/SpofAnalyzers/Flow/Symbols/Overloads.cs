@@ -1,0 +1,94 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Selects among methods with one name where the compiler could not: for dynamic calls, reflection and missing packages.</summary>
+internal static class Overloads
+{
+    /// <summary>Returns the methods that the arguments can match, best first.</summary>
+    public static IEnumerable<IMethodSymbol> Select(IEnumerable<IMethodSymbol> methods, Call call, TypeTable types) =>
+        methods
+            .Where(method => MemberLookup.Accepts(method, call.Arguments.Length + (method.IsExtensionMethod ? 1 : 0)))
+            .Where(method => call.TypeArguments.IsEmpty || call.TypeArguments.Length == method.Arity)
+            .Select(method =>
+                (
+                    Method: method,
+                    Matches: GetPairs(method, call, types).Select(pair => Match(pair.Parameter, pair.Argument)).ToList()
+                )
+            )
+            .Where(candidate => !candidate.Matches.Contains(false))
+            .OrderByDescending(candidate => candidate.Matches.Count(match => match == true))
+            .Select(candidate => candidate.Method);
+
+    /// <summary>Returns true if an extension method can apply to a receiver whose type is missing or unknown.</summary>
+    public static bool MayExtend(IMethodSymbol method, Call call, TypeTable types)
+    {
+        if (types.Close(method.Parameters[0].Type, null) is not { } extended || call.ReceiverType is { IsSystem: true })
+        {
+            return false;
+        }
+
+        return extended.IsParameter
+            || call.ReceiverType?.IsSubtypeOf(extended) == true
+            || (
+                call.Receiver is Instance instance
+                && (instance.Type?.IsSubtypeOf(extended) == true || !(extended.IsSource || extended.IsScalar))
+            );
+    }
+
+    /// <summary>Infers the type arguments of a generic method from its arguments. Those that cannot be inferred stay unbound.</summary>
+    public static ClosedType[] InferTypeArguments(IMethodSymbol method, Call call, TypeTable types)
+    {
+        TypeBinding? bindings = null;
+        foreach (var (parameter, argument) in GetPairs(method, call, types))
+        {
+            if (
+                parameter is not null
+                && argument?.Supertypes.FirstOrDefault(type => parameter.IsParameter || type.HasDefinitionOf(parameter))
+                    is { } match
+            )
+            {
+                TypeTable.TryUnify(parameter, match, ref bindings);
+            }
+        }
+
+        return [.. method.TypeParameters.Select(parameter => types.Close(parameter, bindings)!)];
+    }
+
+    private static IEnumerable<(ClosedType? Parameter, ClosedType? Argument)> GetPairs(
+        IMethodSymbol method,
+        Call call,
+        TypeTable types
+    )
+    {
+        var offset = method.IsExtensionMethod ? 1 : 0;
+        if (method.IsExtensionMethod)
+        {
+            yield return (types.Close(method.Parameters[0].Type, null), call.ReceiverType);
+        }
+
+        foreach (var argument in call.Arguments.Where(argument => argument.Name is null))
+        {
+            if (method.Parameters.ElementAtOrDefault(argument.Position + offset) is { IsParams: false } parameter)
+            {
+                yield return (types.Close(parameter.Type, null), (argument.Value as Instance)?.Type ?? argument.Type);
+            }
+        }
+    }
+
+    /// <summary>Returns false only for two unrelated source types, and null where the types decide nothing.</summary>
+    private static bool? Match(ClosedType? parameter, ClosedType? argument)
+    {
+        if (parameter is null || argument is null || parameter.IsParameter)
+        {
+            return null;
+        }
+
+        if (argument.IsSubtypeOf(parameter))
+        {
+            return true;
+        }
+
+        return parameter.IsSource && argument is { IsSource: true, IsConcrete: true } && !parameter.IsSubtypeOf(argument)
+            ? false
+            : null;
+    }
+}

@@ -1,0 +1,160 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+
+namespace SpofAnalyzers.Flow;
+
+/// <summary>The compilations that run in one process. Bodies are bound on first use and shared by all programs.</summary>
+internal sealed class SourceProgram
+{
+    private static readonly ConditionalWeakTable<Compilation, BoundCode> Cache = new();
+
+    private readonly Dictionary<SyntaxTree, Compilation> _compilationsByTree = [];
+    private readonly Dictionary<ISymbol, MethodBody?> _bodies = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<string, AssignmentExpressionSyntax[]> _mutations = new(StringComparer.Ordinal);
+    private ILookup<string, IMethodSymbol>? _extensionMethods;
+
+    /// <param name="compilations">The program, followed by the projects that it references.</param>
+    /// <param name="cancellationToken">Cancels binding.</param>
+    public SourceProgram(IReadOnlyList<Compilation> compilations, CancellationToken cancellationToken)
+    {
+        Compilations = compilations;
+        CancellationToken = cancellationToken;
+        foreach (var compilation in compilations.Reverse())
+        {
+            foreach (var tree in compilation.SyntaxTrees)
+            {
+                _compilationsByTree[tree] = compilation;
+            }
+        }
+    }
+
+    public IReadOnlyList<Compilation> Compilations { get; }
+
+    public CancellationToken CancellationToken { get; }
+
+    public IEnumerable<SyntaxTree> Trees => Compilations.SelectMany(compilation => compilation.SyntaxTrees);
+
+    /// <summary>All types that are declared in source, including nested types.</summary>
+    public IEnumerable<INamedTypeSymbol> Types =>
+        Compilations.SelectMany(compilation => GetTypes(compilation.Assembly.GlobalNamespace));
+
+    /// <summary>A type parameter that no source code binds.</summary>
+    public ITypeSymbol UnknownTypeParameter =>
+        FindType("System.Converter`2")?.TypeParameters[0] ?? (ITypeSymbol)CreateMissingType("Unknown");
+
+    /// <summary>Returns a type by its metadata name; null if no project references it.</summary>
+    public INamedTypeSymbol? FindType(string fullName) =>
+        Compilations.SelectMany(compilation => compilation.GetTypesByMetadataName(fullName)).FirstOrDefault();
+
+    public INamedTypeSymbol CreateMissingType(string name) => Compilations[0].CreateErrorTypeSymbol(null, name, 0);
+
+    /// <summary>Returns the body of a method, or the initializer of a field or property; null if the source has none.</summary>
+    public MethodBody? GetBody(ISymbol member) => _bodies.GetOrAdd(member.OriginalDefinition, FindBody);
+
+    public SemanticModel GetModel(SyntaxTree tree) => GetModel(_compilationsByTree[tree], tree);
+
+    /// <summary>Returns the extension methods with a name, for calls that the compiler could not bind.</summary>
+    public IEnumerable<IMethodSymbol> GetExtensionMethods(string name)
+    {
+        _extensionMethods ??= Types
+            .Where(type => type.MightContainExtensionMethods && type.IsStatic)
+            .SelectMany(type => type.GetMembers().OfType<IMethodSymbol>())
+            .Where(method => method.IsExtensionMethod)
+            .ToLookup(method => method.Name, StringComparer.Ordinal);
+        return _extensionMethods[name];
+    }
+
+    /// <summary>Returns the invocations of methods with a name. Nothing is bound.</summary>
+    public IEnumerable<InvocationExpressionSyntax> GetInvocations(string name) =>
+        Trees.SelectMany(tree => TreeNames.NamesInFile(tree, CancellationToken).Calls(name));
+
+    /// <summary>Returns the assignments to members and variables with a name. Nothing is bound.</summary>
+    public IEnumerable<AssignmentExpressionSyntax> GetAssignments(string name) =>
+        Trees.SelectMany(tree => TreeNames.NamesInFile(tree, CancellationToken).Assignments(name));
+
+    /// <summary>
+    /// Returns the assignments that can change a member after its object was initialized. They are selected by name, so some
+    /// can belong to other members.
+    /// </summary>
+    public IEnumerable<AssignmentExpressionSyntax> GetMutations(ISymbol member)
+    {
+        if (member is IFieldSymbol { IsReadOnly: true } or IPropertySymbol { SetMethod: null or { IsInitOnly: true } })
+        {
+            return [];
+        }
+
+        var all = _mutations.GetOrAdd(member.Name, FindMutations);
+        var writer = (member as IPropertySymbol)?.SetMethod ?? member;
+        return writer.DeclaredAccessibility != Accessibility.Private
+            ? all
+            : all.Where(assignment => member.ContainingType.Locations.Any(part => part.SourceTree == assignment.SyntaxTree));
+    }
+
+    private static SemanticModel GetModel(Compilation compilation, SyntaxTree tree) =>
+        Cache.GetOrCreateValue(compilation).Models.GetOrAdd(tree, key => compilation.GetSemanticModel(key));
+
+    private static IEnumerable<INamedTypeSymbol> GetTypes(INamespaceOrTypeSymbol container)
+    {
+        var namespaces = (container as INamespaceSymbol)?.GetNamespaceMembers() ?? [];
+        return container
+            .GetTypeMembers()
+            .SelectMany(type => GetTypes(type).Prepend(type))
+            .Concat(namespaces.SelectMany(GetTypes));
+    }
+
+    private static SyntaxNode? FindCode(SyntaxNode declaration, ISymbol member) =>
+        declaration switch
+        {
+            VariableDeclaratorSyntax field => field.Initializer,
+            PropertyDeclarationSyntax property => property.Initializer,
+            BaseMethodDeclarationSyntax { Body: null, ExpressionBody: null } => null,
+            AccessorDeclarationSyntax { Body: null, ExpressionBody: null } => null,
+            TypeDeclarationSyntax when member is IMethodSymbol { MethodKind: MethodKind.Constructor } => declaration,
+            BaseMethodDeclarationSyntax or AccessorDeclarationSyntax or ArrowExpressionClauseSyntax or CompilationUnitSyntax =>
+                declaration,
+            _ => null,
+        };
+
+    private static bool IsInitialization(AssignmentExpressionSyntax assignment) =>
+        assignment.Parent is InitializerExpressionSyntax
+        || (
+            assignment.Left is IdentifierNameSyntax or MemberAccessExpressionSyntax { Expression: ThisExpressionSyntax }
+            && assignment.Ancestors().FirstOrDefault(node => node is AnonymousFunctionExpressionSyntax or MemberDeclarationSyntax)
+                is ConstructorDeclarationSyntax
+        );
+
+    private AssignmentExpressionSyntax[] FindMutations(string name) =>
+        [.. GetAssignments(name).Where(assignment => !IsInitialization(assignment))];
+
+    private MethodBody? FindBody(ISymbol member)
+    {
+        member = (member as IMethodSymbol)?.PartialImplementationPart ?? member;
+        if (
+            member.DeclaringSyntaxReferences is not [var reference, ..]
+            || FindCode(reference.GetSyntax(CancellationToken), member) is not { } code
+        )
+        {
+            return null;
+        }
+
+        // Projects can link the same file, so the assembly selects the compilation.
+        var compilation = Compilations.FirstOrDefault(candidate =>
+            candidate.AssemblyName == member.ContainingAssembly.Name && candidate.ContainsSyntaxTree(code.SyntaxTree)
+        );
+        if (compilation is null)
+        {
+            return null;
+        }
+
+        return Cache
+            .GetOrCreateValue(compilation)
+            .Bodies.GetOrAdd(code, _ => MethodBody.Create(code, GetModel(compilation, code.SyntaxTree), CancellationToken));
+    }
+
+    private sealed class BoundCode
+    {
+        public ConcurrentDictionary<SyntaxTree, SemanticModel> Models { get; } = new();
+
+        public ConcurrentDictionary<SyntaxNode, MethodBody?> Bodies { get; } = new();
+    }
+}

@@ -1,0 +1,230 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>Creates the <see cref="ClosedType"/> objects of a program and answers questions about its class hierarchy.</summary>
+internal sealed class TypeTable
+{
+    private readonly SourceProgram _program;
+    private readonly Dictionary<string, ClosedType> _byKey = new(StringComparer.Ordinal);
+    private readonly Dictionary<ITypeSymbol, ClosedType?> _bySymbol = new(SymbolEqualityComparer.Default);
+    private readonly Dictionary<ClosedType, ClosedType[]> _implementations = [];
+    private readonly Dictionary<(ClosedType, bool), Instance> _placeholders = [];
+    private readonly Dictionary<string, ILookup<string, ClosedType>> _byFirstArgument = new(StringComparer.Ordinal);
+    private ILookup<string, ClosedType>? _bySupertype;
+
+    public TypeTable(SourceProgram program)
+    {
+        _program = program;
+
+        // The declaring compilation's symbols come first, so that they represent the retargeted symbols of other compilations.
+        SourceTypes = [.. program.Types.Select(type => Close(type, null)).OfType<ClosedType>()];
+    }
+
+    /// <summary>The types that are declared in source, with unbound type parameters.</summary>
+    public ClosedType[] SourceTypes { get; }
+
+    /// <summary>Returns the type parameters of a type, starting with those of its containing types.</summary>
+    public static IEnumerable<ITypeParameterSymbol> GetTypeParameters(ITypeSymbol? type) =>
+        type is INamedTypeSymbol named ? GetTypeParameters(named.ContainingType).Concat(named.TypeParameters) : [];
+
+    /// <summary>
+    /// Matches a type against a pattern that contains type parameters, and adds what they stand for to the bindings.
+    /// </summary>
+    public static bool TryUnify(ClosedType pattern, ClosedType type, ref TypeBinding? bindings)
+    {
+        if (pattern.IsParameter)
+        {
+            if (bindings?.Find(pattern.Name) is { } bound)
+            {
+                return bound.Matches(type);
+            }
+
+            bindings = new(pattern.Name, type, bindings);
+            return true;
+        }
+
+        var matches = type.IsParameter || pattern.HasDefinitionOf(type);
+        for (var index = 0; matches && index < Math.Min(pattern.Arguments.Length, type.Arguments.Length); index++)
+        {
+            matches = TryUnify(pattern.Arguments[index], type.Arguments[index], ref bindings);
+        }
+
+        return matches;
+    }
+
+    /// <summary>Substitutes type parameters. Returns null for <c>dynamic</c> and for a type that the compiler could not infer.</summary>
+    public ClosedType? Close(ITypeSymbol? symbol, TypeBinding? bindings)
+    {
+        if (symbol is null)
+        {
+            return null;
+        }
+
+        if (bindings is not null && ContainsTypeParameter(symbol))
+        {
+            return Create(symbol, bindings);
+        }
+
+        if (!_bySymbol.TryGetValue(symbol, out var type))
+        {
+            _bySymbol[symbol] = type = Create(symbol, null);
+        }
+
+        return type;
+    }
+
+    /// <summary>Returns a generic type with other type arguments.</summary>
+    public ClosedType Construct(ClosedType type, IEnumerable<ClosedType> arguments)
+    {
+        ClosedType[] list = [.. arguments.Select(LimitSize)];
+        if (list.IsEmpty)
+        {
+            return type.Definition;
+        }
+
+        var key = $"{type.Definition.Id}<{string.Join(",", list.Select(argument => argument.Id))}>";
+        return _byKey.GetOrAdd(key, _ => new(this, _byKey.Count, type.Symbol, type.Definition, list));
+    }
+
+    /// <summary>Returns a type by its full metadata name, as a missing type if no project references it.</summary>
+    public ClosedType GetByName(string fullName) =>
+        Close(_program.FindType(fullName) ?? _program.CreateMissingType(fullName.Substring(fullName.LastIndexOf('.') + 1)), null)
+        ?? GetUnknownArgument();
+
+    /// <summary>Returns the shared object that stands for any object of a type.</summary>
+    public Instance GetPlaceholder(ClosedType type, bool isExact) =>
+        _placeholders.GetOrAdd((type, isExact), _ => new(type) { IsPlaceholder = true, IsExact = isExact });
+
+    /// <summary>Returns the concrete source classes that have a supertype with a simple name.</summary>
+    public IEnumerable<ClosedType> GetClassesBelow(string name)
+    {
+        _bySupertype ??= SourceTypes
+            .Where(type => type.IsConcrete)
+            .SelectMany(type => type.Supertypes.Select(supertype => supertype.Name).Distinct(), (type, key) => (type, key))
+            .ToLookup(pair => pair.key, pair => pair.type, StringComparer.Ordinal);
+        return _bySupertype[name];
+    }
+
+    /// <summary>Returns the concrete source classes that derive from a library type with a simple name.</summary>
+    public IEnumerable<ClosedType> GetClassesBelowLibrary(string name) =>
+        GetClassesBelow(name).Where(type => type.FindLibraryType(name) is not null);
+
+    /// <summary>Returns the concrete source classes that are subtypes of a type, closed accordingly (class hierarchy analysis).</summary>
+    public ClosedType[] GetImplementations(ClosedType type) =>
+        _implementations.GetOrAdd(type, _ =>
+            [
+                .. GetCandidates(type.Name, type.Arguments.FirstOrDefault())
+                    .Select(candidate => CloseAs(candidate, type))
+                    .OfType<ClosedType>(),
+            ]
+        );
+
+    /// <summary>Returns the concrete source classes that implement a generic type whose first type argument is given.</summary>
+    public IEnumerable<ClosedType> GetHandlers(string name, ClosedType argument) =>
+        GetCandidates(name, argument)
+            .SelectMany(
+                candidate => candidate.Supertypes.Where(type => type.Name == name),
+                (candidate, contract) => Bind(candidate, contract.Arguments.FirstOrDefault(), argument)
+            )
+            .OfType<ClosedType>()
+            .Distinct();
+
+    /// <summary>Closes a generic class so that it is a subtype of another type. Returns null if that is not possible.</summary>
+    public ClosedType? CloseAs(ClosedType open, ClosedType supertype) =>
+        open
+            .Supertypes.Where(type => type.HasDefinitionOf(supertype))
+            .Select(type => Bind(open, type, supertype))
+            .FirstOrDefault(closed => closed is not null);
+
+    private static bool ContainsTypeParameter(ITypeSymbol? type) =>
+        type switch
+        {
+            IArrayTypeSymbol array => ContainsTypeParameter(array.ElementType),
+            INamedTypeSymbol named => named.TypeArguments.Any(ContainsTypeParameter)
+                || ContainsTypeParameter(named.ContainingType),
+            _ => type is ITypeParameterSymbol,
+        };
+
+    private static IEnumerable<ITypeSymbol> GetTypeArguments(INamedTypeSymbol? type) =>
+        type is null ? [] : GetTypeArguments(type.ContainingType).Concat(type.TypeArguments);
+
+    private static string GetKey(ITypeSymbol definition) =>
+        definition switch
+        {
+            IArrayTypeSymbol => "[]",
+            ITypeParameterSymbol => "!" + definition.Name,
+            IErrorTypeSymbol => "?" + definition.MetadataName,
+            { Locations: [{ SourceTree: { } tree, SourceSpan.Start: var start }, ..] } when !definition.IsTupleType =>
+                $"{definition.ContainingAssembly?.Name}|{tree.FilePath}|{start}|{definition.MetadataName}",
+            { ContainingType: { } outer } => GetKey(outer) + "+" + definition.MetadataName,
+            _ => definition.ContainingNamespace?.ToDisplayString() + "." + definition.MetadataName,
+        };
+
+    /// <summary>Uses an index by the first type argument. Trying each handler for each message would cost their product.</summary>
+    private IEnumerable<ClosedType> GetCandidates(string name, ClosedType? firstArgument)
+    {
+        if (firstArgument is null or { IsParameter: true })
+        {
+            return GetClassesBelow(name);
+        }
+
+        var index = _byFirstArgument.GetOrAdd(name, _ =>
+            (
+                from type in GetClassesBelow(name)
+                from contract in type.Supertypes
+                where contract.Name == name && !contract.Arguments.IsEmpty
+                select (Key: contract.Arguments[0].IsParameter ? "!" : contract.Arguments[0].Name, Type: type)
+            ).ToLookup(pair => pair.Key, pair => pair.Type, StringComparer.Ordinal)
+        );
+        return index[firstArgument.Name].Union(index["!"]);
+    }
+
+    private ClosedType? Bind(ClosedType open, ClosedType? pattern, ClosedType type)
+    {
+        TypeBinding? bindings = null;
+        if (pattern is null || !TryUnify(pattern, type, ref bindings))
+        {
+            return null;
+        }
+
+        var satisfiesConstraints = GetTypeParameters(open.Symbol)
+            .All(parameter =>
+                bindings?.Find(parameter.Name) is not { IsParameter: false, IsMissing: false } argument
+                || parameter.ConstraintTypes.All(constraint =>
+                    Close(constraint, bindings) is not { } wanted || MaySatisfy(argument, wanted)
+                )
+            );
+        return satisfiesConstraints ? Construct(open, open.Arguments.Select(argument => Substitute(argument, bindings))) : null;
+    }
+
+    /// <summary>A missing supertype can derive from any other library type.</summary>
+    private static bool MaySatisfy(ClosedType argument, ClosedType constraint) =>
+        argument.IsSubtypeOf(constraint) || (!constraint.IsSource && argument.Supertypes.Any(type => type.IsMissing));
+
+    private static ClosedType Substitute(ClosedType argument, TypeBinding? bindings) =>
+        argument.IsParameter ? bindings?.Find(argument.Name) ?? argument : argument;
+
+    private ClosedType? Create(ITypeSymbol symbol, TypeBinding? bindings) =>
+        symbol switch
+        {
+            ITypeParameterSymbol => bindings?.Find(symbol.Name) ?? GetDefinition(symbol),
+            IErrorTypeSymbol { Name: "" or "?" or "var" } => null,
+            IArrayTypeSymbol array => Construct(GetDefinition(symbol), [CloseArgument(array.ElementType, bindings)]),
+            INamedTypeSymbol { IsUnboundGenericType: true } => Close(symbol.OriginalDefinition, null),
+            INamedTypeSymbol named => Construct(
+                GetDefinition(named.OriginalDefinition),
+                GetTypeArguments(named).Select(argument => CloseArgument(argument, bindings))
+            ),
+            _ => null,
+        };
+
+    private ClosedType CloseArgument(ITypeSymbol argument, TypeBinding? bindings) =>
+        Close(argument, bindings) ?? GetUnknownArgument();
+
+    private ClosedType LimitSize(ClosedType type) => type.Size > InterpreterLimits.TypeSize ? GetUnknownArgument() : type;
+
+    /// <summary>Returns an unbound type parameter, which matches any type.</summary>
+    private ClosedType GetUnknownArgument() => GetDefinition(_program.UnknownTypeParameter);
+
+    private ClosedType GetDefinition(ITypeSymbol definition) =>
+        _byKey.GetOrAdd(GetKey(definition), _ => new(this, _byKey.Count, definition, null, []));
+}

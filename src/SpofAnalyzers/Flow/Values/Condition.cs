@@ -1,0 +1,271 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>What a <see cref="ConditionVariable"/> stands for.</summary>
+internal enum VariableKind
+{
+    /// <summary>A configuration value. The deployment decides it.</summary>
+    Setting,
+
+    /// <summary>A property of the HTTP request, such as its path. The route decides it.</summary>
+    Request,
+
+    /// <summary>Whether an earlier remote call has failed.</summary>
+    Failure,
+
+    /// <summary>A branch whose condition could not be evaluated.</summary>
+    Branch,
+
+    /// <summary>A choice between call targets that could not be resolved.</summary>
+    Choice,
+}
+
+/// <summary>A variable of a path condition.</summary>
+/// <param name="Kind">What it stands for.</param>
+/// <param name="Key">The configuration key, or another text that identifies the variable. Case is ignored.</param>
+/// <param name="Reason">Why its value is unknown; null for a setting.</param>
+internal sealed record ConditionVariable(VariableKind Kind, string Key, string? Reason = null)
+{
+    public int CompareTo(ConditionVariable other) =>
+        Kind == other.Kind ? string.Compare(Key, other.Key, StringComparison.OrdinalIgnoreCase) : Kind - other.Kind;
+}
+
+/// <summary>One test of a conjunction: the variable has one of the values, or none of them.</summary>
+internal sealed record ConditionTerm(ConditionVariable Variable, string[] Values, bool IsOneOf);
+
+/// <summary>
+/// A path condition, stored as a reduced, ordered decision diagram. The form is canonical, so the two branches of an
+/// <c>if</c> statement join to the condition that held before it.
+/// </summary>
+internal sealed class Condition : IEquatable<Condition>
+{
+    private const string TrueText = "true";
+
+    private readonly ConditionVariable? _variable;
+    private readonly (string Value, Condition Then)[] _cases = [];
+    private readonly Condition? _otherwise;
+    private readonly int _size = 1;
+    private readonly int _hash;
+
+    private Condition(bool value) => _hash = value ? 1 : 0;
+
+    private Condition(ConditionVariable variable, (string Value, Condition Then)[] cases, Condition otherwise)
+    {
+        _variable = variable;
+        _cases = cases;
+        _otherwise = otherwise;
+        _size += otherwise._size;
+        _hash = Hash.Combine(StringComparer.OrdinalIgnoreCase.GetHashCode(variable.Key), otherwise._hash);
+        foreach (var (value, then) in cases)
+        {
+            _size += then._size;
+            _hash = Hash.Combine(_hash, Hash.Combine(value.GetHashCode(), then._hash));
+        }
+    }
+
+    public static Condition True { get; } = new(true);
+
+    public static Condition False { get; } = new(false);
+
+    /// <summary>Holds in code that runs only after a remote call has failed.</summary>
+    public static Condition AfterFailure { get; } = Test(new(VariableKind.Failure, ""));
+
+    /// <summary>Replaces a condition that exceeds <see cref="InterpreterLimits.ConditionSize"/>.</summary>
+    public static Condition TooComplex { get; } =
+        Test(new(VariableKind.Choice, "", "it depends on more conditions than the analysis tracks"));
+
+    public bool IsTrue => ReferenceEquals(this, True);
+
+    public bool IsFalse => ReferenceEquals(this, False);
+
+    /// <summary>Returns the condition that a variable has a value.</summary>
+    public static Condition Test(ConditionVariable variable, string value = TrueText) => new(variable, [(value, True)], False);
+
+    /// <summary>Returns the condition that a setting has a value, in any case. An empty value means that it is not set.</summary>
+    public static Condition TestSetting(string key, string value) =>
+        Test(new(VariableKind.Setting, key), value.ToLowerInvariant());
+
+    /// <summary>Returns conditions of which exactly one holds, for a choice that could not be resolved.</summary>
+    public static Condition[] CreateChoice(string key, int count, string reason)
+    {
+        var variable = new ConditionVariable(VariableKind.Choice, key, reason);
+        var values = Enumerable.Range(0, count - 1).Select(index => $"{index:D5}").ToArray();
+        var last = CreateNode(variable, [.. values.Select(value => (value, False))], True);
+        return [.. values.Select(value => Test(variable, value)), last];
+    }
+
+    public Condition And(Condition other) => LimitSize(Combine(this, other, absorbing: False));
+
+    public Condition Or(Condition other) => LimitSize(Combine(this, other, absorbing: True));
+
+    public Condition Not()
+    {
+        if (_variable is null)
+        {
+            return IsTrue ? False : True;
+        }
+
+        return new(_variable, Array.ConvertAll(_cases, @case => (@case.Value, @case.Then.Not())), _otherwise!.Not());
+    }
+
+    /// <summary>Returns the condition under which some values of the selected variables satisfy this one.</summary>
+    public Condition Eliminate(Func<ConditionVariable, bool> selects)
+    {
+        if (_variable is null)
+        {
+            return this;
+        }
+
+        var cases = Array.ConvertAll(_cases, @case => (@case.Value, Then: @case.Then.Eliminate(selects)));
+        var otherwise = _otherwise!.Eliminate(selects);
+        return selects(_variable)
+            ? cases.Aggregate(otherwise, (any, @case) => any.Or(@case.Then))
+            : CreateNode(_variable, cases, otherwise);
+    }
+
+    /// <summary>Returns the settings under which this condition can hold.</summary>
+    public Condition GetPossibleSettings() => Eliminate(static variable => variable.Kind != VariableKind.Setting);
+
+    /// <summary>Returns the settings under which this condition holds whatever the other variables are.</summary>
+    public Condition GetCertainSettings() => Not().GetPossibleSettings().Not();
+
+    /// <summary>Substitutes Boolean variables. A variable for which <paramref name="evaluate"/> returns null remains.</summary>
+    public Condition Substitute(Func<ConditionVariable, bool?> evaluate)
+    {
+        if (_variable is null)
+        {
+            return this;
+        }
+
+        if (evaluate(_variable) is { } value)
+        {
+            return GetCase(_variable, value ? TrueText : null).Substitute(evaluate);
+        }
+
+        var cases = Array.ConvertAll(_cases, @case => (@case.Value, @case.Then.Substitute(evaluate)));
+        return CreateNode(_variable, cases, _otherwise!.Substitute(evaluate));
+    }
+
+    /// <summary>Simplifies this condition, given that another one holds.</summary>
+    public Condition Assume(Condition fact)
+    {
+        if (_variable is null || fact._variable is null)
+        {
+            return this;
+        }
+
+        if (And(fact).IsFalse)
+        {
+            return False;
+        }
+
+        return Or(fact.Not()).IsTrue ? True : RemoveForcedVariables(fact);
+    }
+
+    /// <summary>Returns the variables, outermost first. A variable can occur several times.</summary>
+    public IEnumerable<ConditionVariable> GetVariables() =>
+        _variable is null
+            ? []
+            : [_variable, .. _cases.SelectMany(@case => @case.Then.GetVariables()), .. _otherwise!.GetVariables()];
+
+    /// <summary>Returns the disjunctive normal form: the condition holds if all terms of one conjunction hold.</summary>
+    public IEnumerable<ConditionTerm[]> GetConjunctions()
+    {
+        if (_variable is null)
+        {
+            return IsTrue
+                ?
+                [
+                    [],
+                ]
+                : [];
+        }
+
+        var branches = _cases
+            .GroupBy(@case => @case.Then, @case => @case.Value)
+            .Select(group => (Term: new ConditionTerm(_variable, [.. group], IsOneOf: true), Then: group.Key))
+            .Append(
+                (Term: new ConditionTerm(_variable, [.. _cases.Select(@case => @case.Value)], IsOneOf: false), Then: _otherwise!)
+            );
+        return branches.SelectMany(
+            branch => branch.Then.GetConjunctions(),
+            (branch, rest) => rest.Prepend(branch.Term).ToArray()
+        );
+    }
+
+    public bool Equals(Condition? other) =>
+        ReferenceEquals(this, other)
+        || (
+            other is { _variable: not null }
+            && _hash == other._hash
+            && _variable?.CompareTo(other._variable) == 0
+            && _otherwise!.Equals(other._otherwise)
+            && _cases.SequenceEqual(other._cases)
+        );
+
+    public override bool Equals(object? obj) => Equals(obj as Condition);
+
+    public override int GetHashCode() => _hash;
+
+    private static Condition LimitSize(Condition condition) =>
+        condition._size > InterpreterLimits.ConditionSize ? TooComplex : condition;
+
+    private static Condition CreateNode(ConditionVariable variable, (string Value, Condition Then)[] cases, Condition otherwise)
+    {
+        var distinct = Array.FindAll(cases, @case => !@case.Then.Equals(otherwise));
+        return distinct.Length == 0 ? otherwise : new(variable, distinct, otherwise);
+    }
+
+    private static Condition Combine(Condition left, Condition right, Condition absorbing)
+    {
+        if (ReferenceEquals(left, absorbing) || ReferenceEquals(right, absorbing))
+        {
+            return absorbing;
+        }
+
+        if (left._variable is null)
+        {
+            return right;
+        }
+
+        if (right._variable is null || left.Equals(right))
+        {
+            return left;
+        }
+
+        var variable = left._variable.CompareTo(right._variable) <= 0 ? left._variable : right._variable;
+        var cases = left.GetValues(variable)
+            .Union(right.GetValues(variable))
+            .OrderBy(value => value, StringComparer.Ordinal)
+            .Select(value => (value, Combine(left.GetCase(variable, value), right.GetCase(variable, value), absorbing)));
+        return CreateNode(variable, [.. cases], Combine(left.GetCase(variable, null), right.GetCase(variable, null), absorbing));
+    }
+
+    /// <summary>Substitutes the variables for which the fact leaves one branch.</summary>
+    private Condition RemoveForcedVariables(Condition fact)
+    {
+        var result = this;
+        foreach (var variable in GetVariables().Distinct().Where(variable => variable.Kind != VariableKind.Setting))
+        {
+            var holds = Test(variable);
+            if (fact.And(holds).IsFalse || fact.And(holds.Not()).IsFalse)
+            {
+                result = result.Substitute(other => other == variable ? !fact.And(holds).IsFalse : null);
+            }
+        }
+
+        return result;
+    }
+
+    private IEnumerable<string> GetValues(ConditionVariable variable) =>
+        _variable!.CompareTo(variable) == 0 ? _cases.Select(@case => @case.Value) : [];
+
+    private Condition GetCase(ConditionVariable variable, string? value)
+    {
+        if (_variable!.CompareTo(variable) != 0)
+        {
+            return this;
+        }
+
+        return Array.Find(_cases, @case => @case.Value == value).Then ?? _otherwise!;
+    }
+}

@@ -1,0 +1,84 @@
+using System.Runtime.CompilerServices;
+
+namespace SpofAnalyzers.Flow;
+
+/// <summary>An element of a collection.</summary>
+/// <param name="Value">The element.</param>
+/// <param name="Condition">The condition under which the collection contains it.</param>
+/// <param name="Key">Its key in a dictionary; null in other collections.</param>
+internal sealed record Element(Value Value, Condition Condition, Value? Key = null);
+
+/// <summary>An abstract heap object. It stands for all objects that one expression creates in one calling context.</summary>
+/// <param name="Type">Its class, or a supertype if it is not exact; null if the type is unknown.</param>
+internal sealed record Instance(ClosedType? Type) : Value
+{
+    private Dictionary<string, Value>? _members;
+
+    /// <summary>True if the object is not null and has exactly <see cref="Type"/>.</summary>
+    public bool IsExact { get; init; }
+
+    /// <summary>True for an object whose creation was not analyzed. Nothing is known of it but its type.</summary>
+    public bool IsPlaceholder { get; init; }
+
+    /// <summary>True for an object that lives as long as the process: a singleton service, or one that a singleton has created.</summary>
+    public bool IsSingleton { get; init; }
+
+    /// <summary>True for a hosted service, job or consumer. Its work is not done if it only logs a failure.</summary>
+    public bool IsWorker { get; set; }
+
+    /// <summary>True if a calling context must keep the object apart from others of its type.</summary>
+    public bool IsPinned { get; set; }
+
+    /// <summary>True for an object that a method returns after a failure. Its callers see it as that method left it.</summary>
+    public bool IsFailureResult { get; set; }
+
+    /// <summary>True once library code, which can change its properties, has received the object.</summary>
+    public bool HasEscaped { get; set; }
+
+    /// <summary>The call-graph node that created it; null for objects that no body creates.</summary>
+    public CallNode? Creator { get; init; }
+
+    /// <summary>The path condition of its creation, in startup code.</summary>
+    public Condition CreationCondition { get; init; } = Condition.True;
+
+    /// <summary>The library call that returned the object, or that passed it to a callback.</summary>
+    public Call? Origin { get; set; }
+
+    /// <summary>The configuration section that is bound to its properties.</summary>
+    public Setting? Section { get; set; }
+
+    /// <summary>The connection that its remote calls use, if it is a client.</summary>
+    public Connection? Connection { get; set; }
+
+    /// <summary>The known elements, in order; null if it is not a collection.</summary>
+    public List<Element>? Elements { get; set; }
+
+    /// <summary>True if the collection can contain more than <see cref="Elements"/>.</summary>
+    public bool HasUnknownElements { get; set; }
+
+    /// <summary>The values that were assigned to its fields and properties.</summary>
+    public Dictionary<string, Value> Members => _members ??= new(StringComparer.Ordinal);
+
+    public IEnumerable<Value> Contents =>
+        [.. _members?.Values ?? Enumerable.Empty<Value>(), .. Elements?.Select(e => e.Value) ?? []];
+
+    /// <summary>Creates a collection that is never changed.</summary>
+    public static Instance CreateSequence(IEnumerable<Element> elements, bool hasUnknownElements = false) =>
+        new(Type: null)
+        {
+            Elements = [.. elements],
+            HasUnknownElements = hasUnknownElements,
+            IsExact = true,
+        };
+
+    public static Instance CreateSequence(IEnumerable<Value> values) =>
+        CreateSequence(values.Select(value => new Element(value, Condition.True)));
+
+    public Value? FindMember(string name) => _members is not null && _members.TryGetValue(name, out var value) ? value : null;
+
+    public bool Equals(Instance? other) => ReferenceEquals(this, other);
+
+    public override int GetHashCode() => RuntimeHelpers.GetHashCode(this);
+
+    public override string ToString() => $"instance of {Type}";
+}

@@ -1,0 +1,206 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>
+/// An abstract value: what the analysis knows about the result of an expression. A task, a <c>Nullable</c> and a
+/// <c>Uri</c> are represented by the value that they contain.
+/// </summary>
+internal abstract record Value
+{
+    /// <summary>Any value of the expression's static type.</summary>
+    public static Value Unknown { get; } = new Marker(nameof(Unknown));
+
+    /// <summary>The content of a member before its first assignment.</summary>
+    public static Value Unassigned { get; } = new Marker(nameof(Unassigned));
+
+    /// <summary>A delegate whose target is analyzed separately, such as the <c>next</c> parameter of middleware.</summary>
+    public static Value NextStep { get; } = new Marker(nameof(NextStep));
+
+    public static Value Null { get; } = new Constant(Content: null);
+
+    public static Value True { get; } = new Constant(true);
+
+    public static Value False { get; } = new Constant(false);
+
+    public bool IsUnknown => ReferenceEquals(this, Unknown);
+
+    /// <summary>The content of a string constant; null for any other value.</summary>
+    public string? AsString => (this as Constant)?.Content as string;
+
+    public static Value FromBoolean(bool? value) =>
+        value switch
+        {
+            true => True,
+            false => False,
+            null => Unknown,
+        };
+
+    /// <summary>Returns the alternatives of a <see cref="Union"/>, or the value itself.</summary>
+    public IReadOnlyList<Option> GetOptions() => this is Union union ? union.Options : [new Option(this, Condition.True)];
+
+    /// <summary>Applies a function to each alternative and keeps its condition.</summary>
+    public Value Map(Func<Value, Value> map) =>
+        this is Union union ? Union.Create(union.Options.Select(option => option with { Value = map(option.Value) })) : map(this);
+}
+
+/// <summary>A value that equals only itself and has no content.</summary>
+internal sealed record Marker(string Name) : Value;
+
+/// <summary>A string, number, Boolean or null.</summary>
+internal sealed record Constant(object? Content) : Value;
+
+/// <summary>A member of an enumeration. Settings refer to it by name.</summary>
+internal sealed record EnumMember(string Name) : Value;
+
+/// <summary>A configuration value, or a section.</summary>
+/// <param name="Key">The key with ':' separators, or the name of the environment variable. It is empty for the root.</param>
+internal sealed record Setting(string Key) : Value
+{
+    public static Setting Root { get; } = new("") { IsSection = true };
+
+    public bool IsSection { get; init; }
+
+    public bool IsEnvironmentVariable { get; init; }
+
+    /// <summary>Returns the condition that the setting has a value. An empty value means that it is not set.</summary>
+    public Condition Is(string value) => Condition.TestSetting(ConfigurationKey.Normalize(Key), value);
+
+    public Setting GetChild(string name) => new(ConfigurationReads.Join(Key, name));
+
+    /// <summary>Returns the setting where it is set, and another value elsewhere.</summary>
+    public Value WithDefault(Value fallback) => Union.Create([new(this, Is("").Not()), new(fallback, Is(""))]);
+}
+
+/// <summary>A string that is built from constants, settings and <see cref="TextHole"/> parts.</summary>
+internal sealed record TextValue(ValueList<Value> Parts) : Value;
+
+/// <summary>An unknown part of a <see cref="TextValue"/>.</summary>
+/// <param name="Syntax">The expression that supplies it; null if there is none.</param>
+internal sealed record TextHole(SyntaxNode? Syntax) : Value;
+
+/// <summary>A Boolean that depends on condition variables. Both conditions hold where the result is unknown.</summary>
+internal sealed record Test(Condition WhenTrue, Condition WhenFalse) : Value
+{
+    public static Test Undecided { get; } = new(Condition.True, Condition.True);
+
+    public static Test From(Condition condition) => new(condition, condition.Not());
+
+    /// <summary>Interprets a value as a Boolean.</summary>
+    public static Test From(Value value) =>
+        value switch
+        {
+            Test test => test,
+            Constant { Content: bool constant } => From(constant ? Condition.True : Condition.False),
+            Setting setting => From(setting.Is("true")),
+            Union union => union
+                .Options.Select(option => From(option.Value).When(option.Condition))
+                .Aggregate((first, second) => new(first.WhenTrue.Or(second.WhenTrue), first.WhenFalse.Or(second.WhenFalse))),
+            _ => Undecided,
+        };
+
+    public Test Not() => new(WhenFalse, WhenTrue);
+
+    public Test And(Test other) => new(WhenTrue.And(other.WhenTrue), WhenFalse.Or(other.WhenFalse));
+
+    public Test Or(Test other) => Not().And(other.Not()).Not();
+
+    /// <summary>Returns a constant or <see cref="Value.Unknown"/> where no variable is involved.</summary>
+    public Value Simplify()
+    {
+        if (WhenTrue.IsFalse != WhenFalse.IsFalse)
+        {
+            return FromBoolean(WhenFalse.IsFalse);
+        }
+
+        return WhenTrue.Equals(WhenFalse) ? Unknown : this;
+    }
+
+    private Test When(Condition condition) => new(WhenTrue.And(condition), WhenFalse.And(condition));
+}
+
+/// <summary>A value with the condition under which it applies.</summary>
+internal readonly record struct Option(Value Value, Condition Condition);
+
+/// <summary>One of at least two values, none of which is a union.</summary>
+internal sealed record Union(ValueList<Option> Options) : Value
+{
+    public static Value Create(Value first, Value second) =>
+        first.Equals(second) ? first : Create([new(first, Condition.True), new(second, Condition.True)]);
+
+    /// <summary>Merges alternatives. The result is <see cref="Value.Unknown"/> if there are none.</summary>
+    public static Value Create(IEnumerable<Option> options)
+    {
+        var merged = new List<Option>();
+        foreach (var (value, condition) in options)
+        {
+            foreach (var inner in value.GetOptions())
+            {
+                Add(merged, inner with { Condition = inner.Condition.And(condition) });
+            }
+        }
+
+        if (merged.Count > InterpreterLimits.UnionSize)
+        {
+            Add(merged, new(Unknown, Condition.True));
+        }
+
+        if (merged.Contains(new(Unknown, Condition.True)))
+        {
+            merged.RemoveAll(static option => option.Value is Constant or EnumMember or TextValue or Test);
+        }
+
+        return merged switch
+        {
+            [] => Unknown,
+            [var only] => only.Value,
+            _ => new Union(new ValueList<Option>(merged)),
+        };
+    }
+
+    private static void Add(List<Option> options, Option added)
+    {
+        var index = options.FindIndex(option => option.Value.Equals(added.Value));
+        if (index >= 0)
+        {
+            options[index] = added with { Condition = options[index].Condition.Or(added.Condition) };
+        }
+        else if (!added.Condition.IsFalse)
+        {
+            options.Add(added);
+        }
+    }
+}
+
+/// <summary>A delegate whose target is known.</summary>
+/// <param name="Method">The target method.</param>
+internal abstract record Function(IMethodSymbol Method) : Value;
+
+/// <summary>A lambda or local function with the state that it has captured.</summary>
+internal sealed record Closure(MethodBody Body, Value This, TypeBinding? Types, ValueList<(ISymbol, Value)> Captures)
+    : Function(Body.Method!);
+
+/// <summary>A delegate that was created from a method.</summary>
+/// <param name="Call">The call that an invocation makes, without arguments.</param>
+internal sealed record MethodGroup(Call Call) : Function(Call.Method!);
+
+/// <summary>A <c>System.Type</c>.</summary>
+internal sealed record TypeValue(ClosedType Type) : Value;
+
+/// <summary>An exception that is thrown because a dependency is unavailable, or while such a failure is handled.</summary>
+/// <param name="Types">The types that it can have. The list is empty if the library's exceptions are unknown.</param>
+/// <param name="IsOutage">True for the exception of the failed remote call itself.</param>
+internal sealed record Thrown(ValueList<ClosedType> Types, bool IsOutage) : Value
+{
+    /// <summary>True if it is the exception of the failed call, or if a handler of that exception throws it.</summary>
+    public bool IsCausedByOutage { get; init; } = IsOutage;
+}
+
+/// <summary>The result of a call that ends the work on every path.</summary>
+/// <param name="Outcome">A <see cref="Thrown"/> exception, or the <see cref="ErrorValue"/> that the call reports.</param>
+internal sealed record Aborted(Value Outcome) : Value;
+
+/// <summary>A task or lazy sequence that throws when it is awaited or enumerated.</summary>
+internal sealed record Faulted(Thrown Exception) : Value;
+
+/// <summary>An error response or failed result.</summary>
+/// <param name="IsCausedByOutage">True if it was made from the exception of a failed remote call, or in its handler.</param>
+internal sealed record ErrorValue(bool IsCausedByOutage) : Value;
