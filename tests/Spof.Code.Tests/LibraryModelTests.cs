@@ -192,4 +192,46 @@ public sealed class LibraryModelTests
         Assert.Contains("'Postgres' is not a built-in server", gap.Reason, StringComparison.Ordinal);
         Assert.NotNull(FindTemporal(model));
     }
+
+    [Fact]
+    public async Task The_cache_notices_a_change_that_affects_only_the_entry_points()
+    {
+        const string Job =
+            """{ "libraries": [{ "entryPoints": { "attribute": "Temporalio.Activities.ActivityAttribute", "kind": "job" } }] }""";
+        using var shop = CreateShop().With(Catalogue, Job);
+        Assert.Contains((await shop.ReadAsync(cache: shop.Outside)).Projects[0].Entries, entry => entry.Kind == EntryKind.Job);
+
+        shop.With(Catalogue, Job.Replace("job", "consumer", StringComparison.Ordinal));
+
+        Assert.DoesNotContain((await shop.ReadAsync(cache: shop.Outside)).Projects[0].Entries, entry =>
+            entry.Kind == EntryKind.Job
+        );
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_activity_requires_the_server_and_what_it_calls(bool isRestored)
+    {
+        using var shop = CreateShop(isRestored).With(Catalogue, ModelsPage.TemporalModel);
+
+        Assert.Equal("http temporal", ListRequired(await shop.ReadAsync(), entry => entry.Kind == EntryKind.Consumer));
+    }
+
+    [Theory]
+    [InlineData("InvalidOperationException", "")]
+    [InlineData("FormatException", "temporal")]
+    public async Task The_exceptions_of_the_model_decide_which_handler_is_a_fallback(string caught, string required)
+    {
+        const string Call = """await client.StartWorkflowAsync("Order", [id], new WorkflowOptions(id, "orders"));""";
+        var program = ModelsPage.TemporalProgram.Replace(
+            Call,
+            $"try {{ {Call} }} catch ({caught}) {{ return Results.Ok(); }}",
+            StringComparison.Ordinal
+        );
+        var text = ModelsPage.TemporalModel.Replace(", \"Temporalio.Exceptions.RpcException\"", "", StringComparison.Ordinal);
+        using var shop = CreateShop(program: program).With(Catalogue, text);
+
+        Assert.Equal(required, ListRequired(await shop.ReadAsync(), IsOrderRoute));
+    }
 }

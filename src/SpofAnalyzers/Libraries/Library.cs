@@ -75,6 +75,9 @@ internal sealed class Library
     /// <summary>Simple names of other types whose members use the connection, such as a channel or a collection.</summary>
     public string[] DerivedClients { get; init; } = [];
 
+    /// <summary>The registrations that make the library use a connection of the application.</summary>
+    public SharedConnection[] SharedConnections { get; init; } = [];
+
     /// <summary>Names of the methods that add a health check for the server.</summary>
     public string[] HealthChecks { get; init; } = [];
 
@@ -104,6 +107,12 @@ internal sealed class Library
 /// <param name="IsSent">True if the method sends.</param>
 /// <param name="Parameters">Its leading parameters. The first one with a non-empty argument names the destination.</param>
 internal sealed record MessageCall(string Method, bool IsSent, string[] Parameters);
+
+/// <summary>A registration after which types of a library use a connection that is created elsewhere.</summary>
+/// <param name="Methods">Names of the registration methods. A call that receives an address of its own does not count.</param>
+/// <param name="Types">Simple names of the types that use the connection.</param>
+/// <param name="Service">The full name of the service that has the connection. Null for the context that a type argument names.</param>
+internal sealed record SharedConnection(string[] Methods, string[] Types, string? Service);
 
 /// <summary>A health check that a library adds without a call to <c>AddHealthChecks</c>.</summary>
 /// <param name="Methods">Names of the registration methods that add it.</param>

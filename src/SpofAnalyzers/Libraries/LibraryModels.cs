@@ -33,12 +33,18 @@ internal sealed class LibraryModels
             .. clients.Where(api => api.Section is not null).Select(api => api.Name).Distinct(),
             .. Enriching.Keys.Where(name => Enriching[name].Section is not null),
         ];
-        HealthChecks = IndexByMethod(library => library.HealthChecks, library => library.Server!);
+        HealthChecks = IndexByMethod(Libraries, library => library.HealthChecks, library => library.Server!);
         ImplicitHealthChecks = IndexByMethod(
-            library => library.ImplicitHealthCheck?.Methods ?? [],
-            library => library.ImplicitHealthCheck!
+            Libraries.Select(library => library.ImplicitHealthCheck).OfType<ImplicitHealthCheck>(),
+            check => check.Methods,
+            check => check
         );
         ConnectCalls = IndexConnectCalls();
+        SharedConnections = IndexByMethod(
+            Libraries.SelectMany(library => library.SharedConnections),
+            shared => shared.Methods,
+            shared => shared
+        );
         EntryPoints = [.. Libraries.SelectMany(library => library.EntryPoints)];
         Mediators = [.. Libraries.Select(library => library.Mediator).OfType<MediatorModel>()];
         _degradingCalls = [.. Libraries.Select(library => library.Calls?.Spared).OfType<ServerCalls>()];
@@ -90,6 +96,9 @@ internal sealed class LibraryModels
 
     /// <summary>Names of the Aspire client integration methods that add an untagged health check for their server.</summary>
     public string[] IntegrationHealthChecks { get; }
+
+    /// <summary>Maps the name of each registration method to the connection that it shares with a library.</summary>
+    public IReadOnlyDictionary<string, SharedConnection> SharedConnections { get; }
 
     /// <summary>The methods that connect immediately, by method name.</summary>
     public ILookup<string, ConnectCall> ConnectCalls { get; }
@@ -205,16 +214,20 @@ internal sealed class LibraryModels
             .GroupBy(api => "Enrich" + api.Name.Substring("Add".Length), StringComparer.Ordinal)
             .ToDictionary(g => g.Key, g => g.First(), StringComparer.Ordinal);
 
-    private Dictionary<string, T> IndexByMethod<T>(Func<Library, string[]> getMethods, Func<Library, T> getValue)
+    private static Dictionary<string, TValue> IndexByMethod<TModel, TValue>(
+        IEnumerable<TModel> models,
+        Func<TModel, string[]> getMethods,
+        Func<TModel, TValue> getValue
+    )
     {
-        var index = new Dictionary<string, T>(StringComparer.Ordinal);
-        foreach (var library in Libraries)
+        var index = new Dictionary<string, TValue>(StringComparer.Ordinal);
+        foreach (var model in models)
         {
-            foreach (var method in getMethods(library))
+            foreach (var method in getMethods(model))
             {
                 if (!index.ContainsKey(method))
                 {
-                    index.Add(method, getValue(library));
+                    index.Add(method, getValue(model));
                 }
             }
         }

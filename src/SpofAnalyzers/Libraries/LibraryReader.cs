@@ -113,6 +113,7 @@ internal static class LibraryReader
             Services = ReadNames(fields, "services"),
             Askers = ReadNames(fields, "serviceConsumers"),
             DerivedClients = ReadNames(fields, "derivedClients"),
+            SharedConnections = fields.GetObjects("sharedConnections", ReadSharedConnection),
             HealthChecks = ReadNames(fields, "healthChecks"),
             ImplicitHealthCheck = fields.GetObject("implicitHealthCheck", ReadImplicitHealthCheck),
             Mediator = fields.GetObject("mediator", ReadMediator),
@@ -226,6 +227,9 @@ internal static class LibraryReader
             AttemptSeconds = isUnlimited ? double.PositiveInfinity : fields.GetCount("attemptSeconds"),
         };
     }
+
+    private static SharedConnection ReadSharedConnection(JsonFields fields) =>
+        new(ReadRequiredNames(fields, "methods"), ReadRequiredNames(fields, "types"), fields.GetString("service"));
 
     private static ImplicitHealthCheck ReadImplicitHealthCheck(JsonFields fields) =>
         new(ReadRequiredNames(fields, "methods"), fields.GetStrings("tags"));

@@ -152,21 +152,20 @@ internal sealed class ClientIntrinsics : IIntrinsic
     private static void AddAliases(Call call, CallScope scope)
     {
         var table = scope.Graph.Dependencies;
-        if (call.Name is ClientTypes.IdentityStores or ClientTypes.OwnIdentityStore)
+        if (!table.Models.SharedConnections.TryGetValue(call.Name, out var shared) || table.FindCreatedBy(call).Count > 0)
         {
-            var named = call.TypeArguments.Concat(
-                call.TypeArguments.SelectMany(store => store.Supertypes).SelectMany(store => store.Arguments)
-            );
-            if (named.FirstOrDefault(type => type.IsSource && table.FindByType(type) is { IsContext: true }) is { } context)
-            {
-                table.AddAlias(ClientTypes.Identities, context);
-            }
+            return;
         }
-        else if (call.Name == ClientTypes.RedisCache && table.FindCreatedBy(call).Count == 0)
+
+        var named = call.TypeArguments.Concat(
+            call.TypeArguments.SelectMany(store => store.Supertypes).SelectMany(store => store.Arguments)
+        );
+        var owner = shared.Service is { } service
+            ? scope.Types.GetByName(service)
+            : named.FirstOrDefault(type => type.IsSource && table.FindByType(type) is { IsContext: true });
+        if (owner is not null)
         {
-            // The cache receives a multiplexer instead of an address.
-            var cacheTypes = table.Models.AskedThrough(Server.Redis, ClientTypes.RedisCache);
-            table.AddAlias(cacheTypes, scope.Types.GetByName("StackExchange.Redis.IConnectionMultiplexer"));
+            table.AddAlias(shared.Types, owner);
         }
     }
 
