@@ -49,7 +49,7 @@ public sealed class LibraryModelTests
     private const string PackageCatalogue = "temporalio.extensions.hosting/1.22.0/spof/Temporal.spof.catalogue.json";
     private const string Registration = """AddTemporalClient(builder.Configuration["Temporal:Host"])""";
 
-    private static Repository CreateShop(bool isRestored = true, string? program = null)
+    private static Repository CreateShop(bool isRestored = true, string? program = null, string package = Package)
     {
         var shop = new Repository()
             .With(
@@ -57,7 +57,7 @@ public sealed class LibraryModelTests
                 $"""
                 <Project Sdk="Microsoft.NET.Sdk.Web">
                   <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
-                  <ItemGroup><PackageReference Include="{Package}" Version="1.22.0" /></ItemGroup>
+                  <ItemGroup><PackageReference Include="{package}" Version="1.22.0" /></ItemGroup>
                 </Project>
                 """
             )
@@ -231,6 +231,29 @@ public sealed class LibraryModelTests
         );
         var text = ModelsPage.TemporalModel.Replace(", \"Temporalio.Exceptions.RpcException\"", "", StringComparison.Ordinal);
         using var shop = CreateShop(program: program).With(Catalogue, text);
+
+        Assert.Equal(required, ListRequired(await shop.ReadAsync(), IsOrderRoute));
+    }
+
+    [Theory]
+    [InlineData("ProduceException<Null, string>", "")]
+    [InlineData("KafkaException", "")]
+    [InlineData("ConsumeException", "kafka")]
+    public async Task An_exception_of_a_model_can_be_generic(string caught, string required)
+    {
+        var program = $$"""
+            using Confluent.Kafka;
+            var builder = WebApplication.CreateBuilder(args);
+            builder.Services.AddSingleton(new ProducerBuilder<Null, string>(new ProducerConfig { BootstrapServers = "log:9092" }).Build());
+            var app = builder.Build();
+            app.MapPost("/orders/{id}", async (string id, IProducer<Null, string> producer) =>
+            {
+                try { await producer.ProduceAsync("orders", new() { Value = id }); } catch ({{caught}}) { return "later"; }
+                return "sent";
+            });
+            app.Run();
+            """;
+        using var shop = CreateShop(isRestored: false, program, "Confluent.Kafka");
 
         Assert.Equal(required, ListRequired(await shop.ReadAsync(), IsOrderRoute));
     }

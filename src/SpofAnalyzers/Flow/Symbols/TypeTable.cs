@@ -3,7 +3,10 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Creates the <see cref="ClosedType"/> objects of a program and answers questions about its class hierarchy.</summary>
 internal sealed class TypeTable
 {
+    private static readonly string[] AritySuffixes = ["", "`1", "`2", "`3"];
+
     private readonly SourceProgram _program;
+    private readonly Dictionary<string, ClosedType> _byName = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ClosedType> _byKey = new(StringComparer.Ordinal);
     private readonly Dictionary<ITypeSymbol, ClosedType?> _bySymbol = new(SymbolEqualityComparer.Default);
     private readonly Dictionary<ClosedType, ClosedType[]> _implementations = [];
@@ -86,9 +89,14 @@ internal sealed class TypeTable
     }
 
     /// <summary>Returns a type by its full metadata name, as a missing type if no project references it.</summary>
-    public ClosedType GetByName(string fullName) =>
-        Close(_program.FindType(fullName) ?? _program.CreateMissingType(fullName.Substring(fullName.LastIndexOf('.') + 1)), null)
-        ?? GetUnknownArgument();
+    public ClosedType GetByName(string fullName) => _byName.GetOrAdd(fullName, name =>
+        {
+            // Library models name a generic type without its arity.
+            var type = AritySuffixes
+                .Select(suffix => _program.FindType(name + suffix))
+                .FirstOrDefault(found => found is not null);
+            return Close(type ?? _program.CreateMissingType(MemberGroup.RemoveQualifier(name)), null) ?? GetUnknownArgument();
+        });
 
     /// <summary>Returns the shared object that stands for any object of a type.</summary>
     public Instance GetPlaceholder(ClosedType type, bool isExact) =>
