@@ -114,7 +114,12 @@ public static class ConfiguredPrograms
         }
 
         var setting = configuration.Find(when.Key);
-        if (setting is null or { UnknownReason: not null } or { Plain.Length: 0 })
+        if (setting is null)
+        {
+            return HoldsWithoutValue(when, configuration);
+        }
+
+        if (setting is { UnknownReason: not null } or { Plain.Length: 0 })
         {
             return null;
         }
@@ -123,6 +128,26 @@ public static class ConfiguredPrograms
         return setting.Plain is { } word ? when.Values.Contains(word.ToLowerInvariant(), StringComparer.Ordinal) == when.IsOneOf
             : when.Values.All(v => v.Length == 0) ? !when.IsOneOf
             : null;
+    }
+
+    /// <summary>
+    /// Decides a condition on a key without a value. A switch is then off. A key that only has to be present, such as a connection
+    /// string, can still come from a secret store.
+    /// </summary>
+    private static bool? HoldsWithoutValue(SettingCondition when, EffectiveConfiguration configuration)
+    {
+        var testsPresence = when.Values.All(value => value.Length == 0);
+        if (configuration.Below(when.Key).Any())
+        {
+            return testsPresence ? !when.IsOneOf : null;
+        }
+
+        if (when.Values.Contains("") == when.IsOneOf)
+        {
+            return configuration.HasUnknownSources ? null : true;
+        }
+
+        return configuration.HasUnknownSources || (testsPresence && !configuration.IsComplete) ? null : false;
     }
 
     private static NeedLevel Weaker(NeedLevel a, NeedLevel b) => a < b ? a : b;

@@ -42,6 +42,12 @@ internal sealed class EffectiveConfiguration
 
     public string Environment { get; }
 
+    /// <summary>True if the deployment passes variables whose names are unknown, so that any key can have a value.</summary>
+    public bool HasUnknownSources { get; init; }
+
+    /// <summary>True if the deployment declares all settings, including secrets, as an AppHost does.</summary>
+    public bool IsComplete { get; init; }
+
     /// <summary>All values, each as the one that wins.</summary>
     public IEnumerable<Setting> Values => _values.Values;
 

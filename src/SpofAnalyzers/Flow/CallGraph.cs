@@ -77,6 +77,9 @@ internal sealed class CallGraph
     /// <summary>True while a singleton service or a static member is initialized.</summary>
     public bool IsCreatingSingleton { get; private set; }
 
+    /// <summary>The condition of the registration whose service is being created; true at other times.</summary>
+    public Condition ServiceCondition { get; private set; } = Condition.True;
+
     /// <summary>True if the limit on steps left a body unevaluated.</summary>
     public bool IsCutOff { get; private set; }
 
@@ -120,12 +123,12 @@ internal sealed class CallGraph
     }
 
     /// <summary>Runs a function while new objects count as singletons, or while they do not.</summary>
-    public Value CreateObjects(bool areSingletons, Func<Value> create)
+    public Value CreateObjects(bool areSingletons, Func<Value> create, Condition? condition = null)
     {
-        var outer = IsCreatingSingleton;
-        IsCreatingSingleton = areSingletons;
+        var outer = (IsCreatingSingleton, ServiceCondition);
+        (IsCreatingSingleton, ServiceCondition) = (areSingletons, condition ?? Condition.True);
         var result = create();
-        IsCreatingSingleton = outer;
+        (IsCreatingSingleton, ServiceCondition) = outer;
         return result;
     }
 

@@ -101,7 +101,7 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
                 IsExact = isExact,
                 IsSingleton = Graph.IsCreatingSingleton,
                 Creator = Node,
-                CreationCondition = IsStartup ? FullCondition : Condition.True,
+                CreationCondition = IsStartup ? FullCondition : Graph.ServiceCondition,
             });
 
     public void AddEdge(CallNode callee) => Add(CreateEdge() with { Callee = callee });

@@ -47,6 +47,9 @@ internal sealed class RequestPipeline(WebApplicationModel web)
         return test.WhenTrue.And(test.WhenFalse.Not().Or(CreateUncertainty(branch)));
     }
 
+    /// <summary>Returns true for the origin of a builder that configures a part of the pipeline.</summary>
+    public static bool IsBranch(Call link) => link.IsCallback && !HostCallbacks.Contains(link.Name);
+
     /// <summary>Adds the shared steps to an entry point.</summary>
     public void AddTo(Entry entry)
     {
@@ -99,15 +102,17 @@ internal sealed class RequestPipeline(WebApplicationModel web)
     private static bool IsInBranchOf(Call middleware, Entry entry) =>
         middleware
             .GetChain()
-            .Where(link => link is { IsCallback: true, Name: "Map" or "MapWhen" })
+            .Where(IsSeparateBranch)
             .All(branch => entry.Mapping?.GetChain().Any(link => link.Syntax == branch.Syntax) == true);
 
-    private Step CreateMiddleware(Call call)
+    private static bool IsSeparateBranch(Call link) => link is { IsCallback: true, Name: "Map" or "MapWhen" or "UseExceptionHandler" or "UseStatusCodePages" };
+
+private Step CreateMiddleware(Call call)
     {
         var condition = call.Condition;
         foreach (
             var branch in call.GetChain()
-                .Where(link => link.IsCallback && !HostCallbacks.Contains(link.Name) && link.Name is not ("Map" or "MapWhen"))
+                .Where(link => IsBranch(link) && !IsSeparateBranch(link))
         )
         {
             condition = condition.And(branch.Name == "UseWhen" ? EvaluatePredicate(branch, _graph) : CreateUncertainty(branch));

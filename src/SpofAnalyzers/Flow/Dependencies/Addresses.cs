@@ -68,28 +68,22 @@ internal static class Addresses
     public static IEnumerable<string> GetHosts(Value address, Server server) =>
         address.AsString is { } text ? EndpointParser.Parse(text, server.Text).Endpoints.Select(endpoint => endpoint.Host) : [];
 
-    public static AddressFact ToFact(Value address, Location location) =>
-        address switch
+    public static AddressFact ToFact(Value address, Location location)
+    {
+        if (address is not Setting setting)
         {
-            Setting { IsEnvironmentVariable: true } variable => new()
-            {
-                Source = AddressSource.EnvironmentVariable,
-                Key = variable.Key,
-                Location = location,
-            },
-            Setting setting => new()
-            {
-                Source = AddressSource.ConfigurationKey,
-                Key = setting.Key,
-                Location = location,
-            },
-            _ => new()
-            {
-                Source = AddressSource.Literal,
-                Text = address.AsString,
-                Location = location,
-            },
+            return new() { Source = AddressSource.Literal, Text = address.AsString, Location = location };
+        }
+
+        return new()
+        {
+            Source = setting.IsEnvironmentVariable ? AddressSource.EnvironmentVariable : AddressSource.ConfigurationKey,
+            Key = setting.Key,
+            Text = setting.Fallback?.AsString,
+            Otherwise = setting.Fallback is Setting other ? ToFact(other, location) : null,
+            Location = location,
         };
+    }
 
     private static Value RemoveUnassigned(Value value) =>
         Union.Create(value.GetOptions().Where(option => option.Value != Value.Unassigned));

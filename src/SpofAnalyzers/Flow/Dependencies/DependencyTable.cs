@@ -124,6 +124,12 @@ internal sealed class DependencyTable
     private static List<Target> MakeExclusive(List<Target> targets, string reason)
     {
         var groups = targets.GroupBy(target => DescribeAddress(target.Dependency)).ToList();
+        if (groups.Count == 1)
+        {
+            // Code that uses a client has one, so a branch around its only registration is taken.
+            return targets.ConvertAll(target => target with { Condition = target.Condition.GetPossibleSettings() });
+        }
+
         var conditions = groups.ConvertAll(group => group.Aggregate(Condition.False, (any, target) => any.Or(target.Condition)));
         var overlaps = conditions
             .Where((condition, index) => conditions.Take(index).Any(other => !other.And(condition).IsFalse))

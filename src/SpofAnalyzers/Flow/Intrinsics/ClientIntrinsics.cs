@@ -172,7 +172,13 @@ internal sealed class ClientIntrinsics : IIntrinsic
     private static Value Create(Call call, IReadOnlyList<RemoteDependency> declared, CallScope scope)
     {
         var table = scope.Graph.Dependencies;
-        call = call.Condition.IsTrue && !scope.IsStartup ? call with { Condition = scope.Condition } : call;
+        if (!scope.IsStartup)
+        {
+            // The client exists only where the service that creates it is registered.
+            var owner = (scope.Node.Context?.This as Instance)?.CreationCondition ?? Condition.True;
+            call = call with { Condition = scope.Condition.And(owner).And(scope.Graph.ServiceCondition) };
+        }
+
         var marker = scope.Allocate(call with { Name = nameof(Connection) }, null, isExact: false);
         if (marker.Connection is not { } connection)
         {
@@ -300,10 +306,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
     private static bool IsLocal(Call call, Connection connection, LibraryModels models)
     {
         var type = call.ReceiverType?.Name ?? (call.Receiver as Instance)?.Type?.Name ?? "";
-        if (ObjectMembers.Contains(call.Name))
-        {
-            return true;
-        }
+        if (ObjectMembers.Contains(call.Name) || call.Method?.MethodKind == MethodKind.Constructor) { return true; }
 
         if (
             ListsAsRemote(connection, type, call.Name)

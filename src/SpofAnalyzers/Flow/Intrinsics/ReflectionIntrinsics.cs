@@ -61,6 +61,11 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
 
     private static Value? EvaluateOnAssembly(AssemblyValue assembly, Call call, CallScope scope)
     {
+        if (call.Name is "GetName" or "Name" && assembly.Name is not null)
+        {
+            return call.Name == "Name" ? new Constant(assembly.Name) : assembly;
+        }
+
         if (call.Name is not ("GetTypes" or "GetExportedTypes" or "DefinedTypes" or "ExportedTypes"))
         {
             return null;

@@ -18,7 +18,7 @@ internal sealed class TextIntrinsics : IIntrinsic
             _ => new TextHole(syntax),
         };
 
-    /// <summary>Removes the alternatives that apply only if the setting of another alternative is not set.</summary>
+    /// <summary>Turns the alternatives that apply only if the setting of another one is not set into the fallback of that setting.</summary>
     public static Value RemoveDefaults(Value value)
     {
         if (value is not Union union)
@@ -26,7 +26,11 @@ internal sealed class TextIntrinsics : IIntrinsic
             return value;
         }
 
-        return Union.Create(union.Options.Where(option => !union.Options.Any(other => IsDefaultFor(option, other))));
+        var primary = union.Options.Where(option => !union.Options.Any(other => IsDefaultFor(option, other)));
+        return Union.Create(primary.Select(option => option.Value is Setting setting ? option with { Value = setting with { Fallback = FindFallback(option) } } : option));
+
+        Value? FindFallback(Option option) =>
+            union.Options.Where(other => IsDefaultFor(other, option)).ToList() is [_, ..] defaults ? RemoveDefaults(Union.Create(defaults)) : null;
 
         static bool IsDefaultFor(Option option, Option other) =>
             other.Value is Setting setting && other.Value != option.Value && option.Condition.And(setting.Is("").Not()).IsFalse;

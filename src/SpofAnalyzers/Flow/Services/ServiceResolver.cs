@@ -73,7 +73,10 @@ internal sealed class ServiceResolver(CallGraph graph)
             var registrations = FindRegistrations(type, key, prefersClosed: true);
             var value =
                 registrations.Count == 0 ? ResolveUnregistered(type, key, inner) : Select(type, registrations, isOptional, inner);
-            return value.Map(option => option.IsUnknown ? CreateBuiltIn(type, key) ?? option : option);
+            
+            // The result of a factory that could not be evaluated is one of the implementations.
+            var isAbstract = registrations.Count > 0 && !type.IsConcrete && !type.IsSystem;
+            return value.Map(option => option.IsUnknown ? CreateBuiltIn(type, key) ?? (isAbstract ? ResolveUnregistered(type, key, inner) : option) : option);
         });
 
     /// <summary>Returns all services of a type, as a sequence.</summary>
@@ -85,8 +88,7 @@ internal sealed class ServiceResolver(CallGraph graph)
             {
                 elements =
                 [
-                    .. FindImplementations(type)
-                        .Select(implementation => new Element(Activate(implementation, inner), Condition.True)),
+                    .. FindImplementations(type, includesGeneric: true).Select(implementation => new Element(Activate(implementation, inner), Condition.True)),
                 ];
             }
 
@@ -305,7 +307,7 @@ internal sealed class ServiceResolver(CallGraph graph)
         var owner = scope with { Location = registration.Call.NameSyntax };
         owner = registration.IsSingleton ? owner.LimitTo(Need.Start, SingletonReason) : owner;
         return GetOrCreate((registration, service), owner, inner =>
-            graph.CreateObjects(registration.IsSingleton, () => Instantiate(registration, service, decorated, inner))
+            graph.CreateObjects(registration.IsSingleton, () => Instantiate(registration, service, decorated, inner), registration.Call.Condition)
         );
     }
 
@@ -382,9 +384,10 @@ internal sealed class ServiceResolver(CallGraph graph)
     }
 
     /// <summary>Returns the classes that implement a service, without its decorators. A closed class wins over an open generic one.</summary>
-    private List<ClosedType> FindImplementations(ClosedType service)
+    private List<ClosedType> FindImplementations(ClosedType service, bool includesGeneric = false)
     {
         var all = graph.Types.GetImplementations(service).ToList();
+        all = all.Exists(type => type.Arguments.IsEmpty) && !includesGeneric ? all.FindAll(type => type.Arguments.IsEmpty) : all;
         var inner = all.FindAll(type =>
             !((INamedTypeSymbol)type.Symbol)
                 .InstanceConstructors.SelectMany(constructor => constructor.Parameters)

@@ -61,6 +61,9 @@ internal sealed record Setting(string Key) : Value
 
     public bool IsEnvironmentVariable { get; init; }
 
+    /// <summary>The setting or constant that an address has where this setting is not set; null if there is none.</summary>
+    public Value? Fallback { get; init; }
+
     /// <summary>Returns the condition that the setting has a value. An empty value means that it is not set.</summary>
     public Condition Is(string value) => Condition.TestSetting(ConfigurationKey.Normalize(Key), value);
 
