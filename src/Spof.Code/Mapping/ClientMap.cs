@@ -1,6 +1,7 @@
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
+using SpofAnalyzers.Flow;
 using SpofAnalyzers.Resilience;
 
 namespace Spof.Code.Mapping;

@@ -20,8 +20,8 @@ internal sealed record CallContext(
     /// <summary>True when a pipeline on the way limits how long it takes, or may do so.</summary>
     public bool IsLimited { get; init; }
 
-    /// <summary>What its method returns in place of the answer, where it goes on without.</summary>
-    public Held Answer { get; init; }
+    /// <inheritdoc cref="FailedCall.Result"/>
+    public Value? Answer { get; init; }
 
     public static CallContext ContextOfCall(
         IOperation call,
@@ -42,15 +42,15 @@ internal sealed record CallContext(
         };
 
         IReadOnlyList<TryUse> Uses(IReadOnlyList<ITryOperation> tries) =>
-            [.. tries.Select(t => new TryUse(t.Syntax.SyntaxTree, t.Syntax.SpanStart, receiver, FailureHandling.Awaits(t.Body)))];
+            [.. tries.Select(t => new TryUse(t.Syntax.SyntaxTree, t.Syntax.SpanStart, receiver, t.Body.HasAwait()))];
     }
 
     /// <summary>This context where a caller is told of the failure by an answer: what the caller does with it decides.</summary>
     public CallContext ToldTo(IOperation caller, FactContext context, CancellationToken cancellationToken) =>
-        Outcome == CallOutcome.Substitutes && Answer is Held.Null or Held.False or Held.Empty
+        Outcome == CallOutcome.Substitutes && Answer is not null
             ? this with
             {
-                Outcome = FailurePath.From(caller, Answer, context, cancellationToken).Outcome,
+                Outcome = LocalExceptionFlow.Get(context).Return(caller, Answer, cancellationToken),
             }
             : this;
 

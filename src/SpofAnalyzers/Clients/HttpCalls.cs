@@ -1,5 +1,3 @@
-using SpofAnalyzers.Resilience;
-
 namespace SpofAnalyzers.Clients;
 
 /// <summary>Turns an operation that sends a request into a call site.</summary>

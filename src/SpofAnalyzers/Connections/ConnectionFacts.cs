@@ -297,7 +297,10 @@ internal static class ConnectionFacts
             Phase = phase,
             FailsStart =
                 phase.HasFlag(UsePhase.Startup)
-                && !(ConnectionPhase.Opening(operation) is { } opening && Substitutes.Cover(opening, context, cancellationToken)),
+                && !(
+                    ConnectionPhase.Opening(operation) is { } opening
+                    && CallProtection.MayBeHandled(opening, context, cancellationToken)
+                ),
             FailsCaller = uses is not null
                 ? ConnectionFailure.FailsCaller(operation, api, contextType, context, cancellationToken)
                 : null,

@@ -14,7 +14,7 @@ internal sealed class ConnectionFailure
 
     private ConnectionFailure(FactContext context) => _context = context;
 
-    /// <summary>False when every visible use has a handler that goes on; true when one has none; null when the code shows no use.</summary>
+    /// <summary>False when every visible use has a handler that goes on; true when one has none; null when that is unknown.</summary>
     public static bool? FailsCaller(
         IOperation operation,
         ClientApi api,
@@ -29,33 +29,29 @@ internal sealed class ConnectionFailure
         }
 
         var opening = ConnectionPhase.Opening(operation);
-        return api.Library.IsSpared ? false
-            : api.Library.Calls is { } calls
-                ? opening is not null && Substitutes.Cover(opening, context, cancellationToken) ? false
-                    : ToleratesLoss(calls, context, cancellationToken)
-                        ?? (
-                            calls.Spared is { } spared && ToleratesLoss(spared, context, cancellationToken) is not null
-                                ? false
-                                : null
-                        )
-            : opening is not null ? OfOpening(opening, context, cancellationToken)
-            : null;
+        var onOpening = opening is null
+            ? CallOutcome.Unknown
+            : CallProtection.GetOutcomeOfServerCall(opening, context, cancellationToken);
+        if (api.Library.IsSpared || onOpening == CallOutcome.Substitutes)
+        {
+            return false;
+        }
+
+        if (api.Library.Calls is { } calls)
+        {
+            var fails = ToleratesLoss(calls, context, cancellationToken);
+            var hasOnlyOptionalCalls =
+                fails is null && calls.Spared is { } spared && ToleratesLoss(spared, context, cancellationToken) is not null;
+            return hasOnlyOptionalCalls ? false : fails;
+        }
+
+        // The code that runs a lambda may handle its exception.
+        return onOpening == CallOutcome.Unknown || opening!.Ancestors().Any(a => a is IAnonymousFunctionOperation) ? null : true;
     }
 
     /// <summary>The same for all uses of a client, whoever made it.</summary>
     public static bool? ToleratesLoss(ServerCalls calls, FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c => new ConnectionFailure(c)).Ask(calls, cancellationToken);
-
-    /// <summary>A connection that is opened on the spot: its exception reaches the method's caller unless a handler takes it.</summary>
-    private static bool? OfOpening(IOperation opening, FactContext context, CancellationToken cancellationToken)
-    {
-        if (Substitutes.Cover(opening, context, cancellationToken))
-        {
-            return false;
-        }
-
-        return opening.Ancestors().Any(a => a is IAnonymousFunctionOperation) ? null : true; // Who runs the lambda may handle it.
-    }
 
     private bool? Ask(ServerCalls calls, CancellationToken cancellationToken) =>
         _known.GetOrAdd(string.Join(" ", [.. calls.Receivers, .. calls.Names]), _ => Find(calls, cancellationToken));
@@ -63,6 +59,7 @@ internal sealed class ConnectionFailure
     private bool? Find(ServerCalls calls, CancellationToken cancellationToken)
     {
         var covered = 0;
+        var isUndecided = false;
         var candidates = 0;
         foreach (var tree in NearestFirst(calls.Receivers, cancellationToken))
         {
@@ -90,20 +87,24 @@ internal sealed class ConnectionFailure
                     && IsOn(use, target, calls, TreeNames.NameOf(call)!)
                 )
                 {
+                    var outcome = IsFireAndForget(use)
+                        ? CallOutcome.Substitutes
+                        : CallProtection.GetOutcomeOfServerCall(use, _context, cancellationToken);
                     if (
                         calls.Fetches.Contains(TreeNames.NameOf(call))
-                        || !(Substitutes.Cover(use, _context, cancellationToken) || IsFireAndForget(use))
+                        || outcome is CallOutcome.Propagates or CallOutcome.Rethrows
                     )
                     {
                         return true;
                     }
 
+                    isUndecided |= outcome == CallOutcome.Unknown;
                     covered++;
                 }
             }
         }
 
-        return covered > 0 ? false : null;
+        return covered > 0 && !isUndecided ? false : null;
     }
 
     /// <summary>One use without a handler decides, and the files that write the type have it most often.</summary>

@@ -47,7 +47,7 @@ internal sealed class StartupUses
         context.Model(node.SyntaxTree).GetOperation(node, cancellationToken) is IInvocationOperation call
         && CodePhase.GetPhase(call, context, cancellationToken) == UsePhase.Startup
         && !DevelopmentOnly.Covers(call)
-        && !Substitutes.Cover(call, context, cancellationToken)
+        && !CallProtection.MayBeHandled(call, context, cancellationToken)
             ? call
             : null;
 

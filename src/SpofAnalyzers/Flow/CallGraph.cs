@@ -86,6 +86,12 @@ internal sealed class CallGraph
     /// <summary>The source types whose code has been evaluated, or that have been instantiated.</summary>
     public HashSet<ClosedType> ReachedTypes { get; } = [];
 
+    /// <summary>The number of bodies that are being evaluated.</summary>
+    public int Depth => _depth;
+
+    /// <summary>Receives the position of each call before it is evaluated.</summary>
+    public Action<FlowPoint>? Observer { get; set; }
+
     /// <summary>Returns true if a body has been evaluated in some context.</summary>
     public bool HasReached(MethodBody body) => _usages.ContainsKey(body);
 

@@ -55,6 +55,9 @@ internal sealed class LibraryModels
     /// <summary>The models in the <c>Models</c> folder, which are embedded in this assembly.</summary>
     public static LibraryModels BuiltIn { get; } = new([], ReadBuiltIn());
 
+    /// <summary>A set without models.</summary>
+    public static LibraryModels Empty { get; } = new([], []);
+
     /// <summary>All models: those of users and packages, then the built-in ones.</summary>
     public IReadOnlyList<Library> Libraries { get; }
 

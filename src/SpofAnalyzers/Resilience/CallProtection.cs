@@ -12,8 +12,8 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     /// <summary>Try statements in whose handlers the call stands, innermost first: it is made only when something in them has failed.</summary>
     public IReadOnlyList<ITryOperation> Failed { get; init; } = [];
 
-    /// <summary>What the method of the call returns in place of the answer, where it goes on without.</summary>
-    public Held Answer { get; init; }
+    /// <inheritdoc cref="FailedCall.Result"/>
+    public Value? Answer { get; init; }
 
     /// <summary>True when something tries again or executes the call in a pipeline that is not known to be empty.</summary>
     public bool IsPiped => IsRetried || Pipeline is { IsPresentOrUnknown: true };
@@ -31,6 +31,19 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         CancellationToken cancellationToken
     ) => ProtectionOfCall(call, failure, context, new FlowWalk(), cancellationToken);
 
+    /// <summary>Returns the outcome of a call that needs a database, cache or broker. Only the handlers of its own function count.</summary>
+    public static CallOutcome GetOutcomeOfServerCall(IOperation call, FactContext context, CancellationToken cancellationToken) =>
+        LocalExceptionFlow.GetTryStatements(call).Any()
+            ? LocalExceptionFlow
+                .Get(context)
+                .Throw(call, Failure.GetForServerCall(call, context).Exceptions, cancellationToken)
+                .Outcome
+            : CallOutcome.Propagates;
+
+    /// <summary>Returns true unless the failure of a call that needs a server certainly fails its function.</summary>
+    public static bool MayBeHandled(IOperation call, FactContext context, CancellationToken cancellationToken) =>
+        GetOutcomeOfServerCall(call, context, cancellationToken) is CallOutcome.Substitutes or CallOutcome.Unknown;
+
     private static CallProtection ProtectionOfCall(
         IOperation call,
         Failure failure,
@@ -39,36 +52,23 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         CancellationToken cancellationToken
     )
     {
-        var outcome = IsForgotten(call)
-            ? CallOutcome.Substitutes
-            : Continued(call, context, cancellationToken) ?? CallOutcome.Propagates;
+        var outcome = IsForgotten(call) ? CallOutcome.Substitutes : CallOutcome.Propagates;
         var isRetried = false;
-        var goesOn = false;
+        var isRepeated = false;
         var attempts = new List<ITryOperation>();
         var failed = new List<ITryOperation>();
-        var answer = Held.Unknown;
+        Value? answer = null;
         ResilienceFact? pipeline = null;
-        var waits = Waits(call);
-        for (IOperation child = call, parent = call.Parent!; parent is not null; child = parent, parent = parent.Parent!)
+
+        ApplyHandlers(call);
+        for (var parent = call.Parent; parent is not null; parent = parent.Parent)
         {
             switch (parent)
             {
-                case ITryOperation attempt
-                    when ReferenceEquals(attempt.Body, child) && waits && outcome != CallOutcome.Substitutes:
-                    attempts.Add(attempt);
-                    var handled = FailureHandling.HandlingOfFailure(attempt, call, failure, context, cancellationToken);
-                    goesOn |= handled.GoesOn;
-                    if (handled.Outcome == CallOutcome.Substitutes || outcome != CallOutcome.Unknown)
-                    {
-                        outcome = handled.Outcome ?? outcome;
-                        answer = handled.Answer;
-                    }
-
-                    break;
                 case ICatchClauseOperation { Parent: ITryOperation first }:
                     failed.Add(first);
                     break;
-                case ILoopOperation loop when goesOn && !VisitsEveryItem(loop):
+                case ILoopOperation loop when isRepeated && !VisitsEveryItem(loop):
                     isRetried = true;
                     break;
                 case IForLoopOperation { Condition: not null } counted when counted.Pauses():
@@ -92,13 +92,12 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                         outcome = CallOutcome.Substitutes;
                     }
 
-                    waits = Waits(executor);
-                    goesOn = false;
                     if (added is null && !RunsHere(executor))
                     {
                         return Result();
                     }
 
+                    ApplyHandlers(executor);
                     parent = executor;
                     break;
                 case ILocalFunctionOperation:
@@ -107,6 +106,37 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         }
 
         return Result();
+
+        void ApplyHandlers(IOperation site)
+        {
+            isRepeated = false;
+            if (outcome == CallOutcome.Substitutes)
+            {
+                return;
+            }
+
+            var result = LocalExceptionFlow.Get(context).Throw(site, failure.Exceptions, cancellationToken);
+            var statements = LocalExceptionFlow.GetTryStatements(site).ToList();
+            var isSettled = result is { Outcome: CallOutcome.Substitutes, Handlers: [_, ..] };
+            attempts.AddRange(
+                isSettled ? statements.Take(statements.IndexOf((ITryOperation)result.Handlers.Last().Parent!) + 1) : statements
+            );
+            if (isSettled && DequeuedWork.IsSkipped(site, result.Handlers.Last()))
+            {
+                outcome = CallOutcome.Unknown;
+                return;
+            }
+
+            isRepeated = result.IsRepeated;
+            answer = result.Result;
+            if (
+                result.Outcome == CallOutcome.Substitutes
+                || (result.Outcome != CallOutcome.Propagates && outcome != CallOutcome.Unknown)
+            )
+            {
+                outcome = result.Outcome;
+            }
+        }
 
         CallProtection Result() =>
             new(outcome, isRetried, pipeline)
@@ -172,26 +202,6 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     private static bool StartsTask(IMethodSymbol method) =>
         method is { Name: "Run", ContainingType.Name: "Task" } or { Name: "StartNew", ContainingType.Name: "TaskFactory" }
         && method.ContainingType.IsInNamespace("System");
-
-    /// <summary>What a continuation makes of the failure; null when there is none, or when it hands the failure on.</summary>
-    private static CallOutcome? Continued(IOperation call, FactContext context, CancellationToken cancellationToken)
-    {
-        if (
-            call.User() is not IInvocationOperation { TargetMethod: { Name: "ContinueWith", Parameters.Length: 1 } } link
-            || link.Instance != call
-            || link.Arguments[0].Value.Core()
-                is not IDelegateCreationOperation
-                {
-                    Target: IAnonymousFunctionOperation { Symbol.Parameters.Length: 1 } continuation
-                }
-        )
-        {
-            return null;
-        }
-
-        var outcome = FailurePath.Continued(continuation, context, cancellationToken).Outcome;
-        return outcome == CallOutcome.Rethrows ? null : outcome;
-    }
 
     private static bool IsArrowBody(IOperation call) =>
         call.Syntax.Parent

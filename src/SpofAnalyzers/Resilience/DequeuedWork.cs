@@ -11,8 +11,11 @@ internal static class DequeuedWork
     private static readonly string[] MessageHandlers = [.. PassingCalls.Consumers, "ICapSubscribe"];
 
     /// <summary>True when the failure of the call ends the work in hand, and nothing shows whether that matters.</summary>
-    public static bool IsSkipped(IOperation call, ITryOperation attempt, ICatchClauseOperation handler) =>
-        !FailureHandling.Awaits(handler.Handler) && !LeavesAnything(attempt.Body) && IsLastStepOfWork(attempt, call);
+    public static bool IsSkipped(IOperation call, ICatchClauseOperation handler) =>
+        handler.Parent is ITryOperation attempt
+        && !handler.Handler.HasAwait()
+        && !LeavesAnything(attempt.Body)
+        && IsLastStepOfWork(attempt, call);
 
     /// <summary>True when the body writes what outlives it: an older value, or one from the handler, takes its place.</summary>
     private static bool LeavesAnything(IBlockOperation body) =>

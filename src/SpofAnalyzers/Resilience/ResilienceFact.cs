@@ -1,20 +1,5 @@
 namespace SpofAnalyzers.Resilience;
 
-internal enum CallOutcome
-{
-    /// <summary>The exception reaches the caller.</summary>
-    Propagates,
-
-    /// <summary>A handler returns or assigns a substitute.</summary>
-    Substitutes,
-
-    /// <summary>A handler, or the code that it lets run, throws or answers with an error.</summary>
-    Rethrows,
-
-    /// <summary>A handler goes on, and the code after it throws or not for reasons that it does not show.</summary>
-    Unknown,
-}
-
 /// <summary>What surrounds a client, and where it is said. Null means that the code does not show it.</summary>
 internal sealed record ResilienceFact
 {

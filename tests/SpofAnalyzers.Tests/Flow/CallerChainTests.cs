@@ -1,3 +1,4 @@
+using SpofAnalyzers.Flow;
 using SpofAnalyzers.Resilience;
 using SpofAnalyzers.Tests.Http;
 

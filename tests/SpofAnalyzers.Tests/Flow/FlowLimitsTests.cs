@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Tests.Flow;
 /// <summary>A limit of depth exists only in Flow. Parsers of text are exempt.</summary>
 public sealed class FlowLimitsTests
 {
-    private static readonly string[] ExemptFolders = ["Flow", "Text", "Entries", "bin", "obj"];
+    private static readonly string[] ExemptFolders = ["Flow", "Text", "bin", "obj"];
     private static readonly string[] LimitWords = ["depth", "hop", "hops", "steps", "callers", "nesting", "levels", "fuel"];
 
     [Fact]

@@ -108,6 +108,9 @@ internal static class OperationShapes
         }
     }
 
+    /// <summary>Returns true if the code awaits something outside of its lambdas and local functions.</summary>
+    public static bool HasAwait(this IOperation code) => code.InThisFunction().Any(o => o is IAwaitOperation);
+
     /// <summary>The method, field or property that the operation is part of.</summary>
     public static ISymbol? EnclosingSymbol(this IOperation operation) =>
         operation.SemanticModel?.GetEnclosingSymbol(operation.Syntax.SpanStart);
@@ -122,6 +125,18 @@ internal static class OperationShapes
         }
 
         return symbol;
+    }
+
+    /// <summary>Returns the member of a type that contains the operation, outside of all lambdas and local functions.</summary>
+    public static ISymbol? GetTypeMember(this IOperation operation)
+    {
+        var member = operation.EnclosingSymbol();
+        while (member is IMethodSymbol { MethodKind: MethodKind.AnonymousFunction or MethodKind.LocalFunction })
+        {
+            member = member.ContainingSymbol;
+        }
+
+        return member;
     }
 
     /// <summary>The name of the called method, or the whole creation: short enough to underline, and inside the call for a fix to find.</summary>

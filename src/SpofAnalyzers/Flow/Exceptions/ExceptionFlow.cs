@@ -83,7 +83,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
     /// The work fails if no path continues. Errors that have other causes, such as invalid input, do not count against a path
     /// that does continue.
     /// </summary>
-    private static IEnumerable<Outcome> Classify(CallNode node, FailureScenario scenario)
+    public static IEnumerable<Outcome> Classify(CallNode node, FailureScenario scenario)
     {
         if (scenario.UnknownReason is { } reason)
         {

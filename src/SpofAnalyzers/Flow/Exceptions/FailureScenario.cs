@@ -1,3 +1,5 @@
+using Microsoft.CodeAnalysis.FlowAnalysis;
+
 namespace SpofAnalyzers.Flow;
 
 /// <summary>The input and output of a failure pass: one call of a body fails, and later calls of the same dependency fail too.</summary>
@@ -18,6 +20,32 @@ internal sealed class FailureScenario(FlowPoint start, Value effect, Func<List<C
 
     /// <summary>Why the outcome is unknown; null if the pass has followed all paths.</summary>
     public string? UnknownReason { get; set; }
+
+    /// <summary>The block in which each of the <see cref="Exits"/> happens.</summary>
+    public List<BasicBlock> ExitBlocks { get; } = [];
+
+    /// <summary>The blocks that the pass has reached.</summary>
+    public HashSet<BasicBlock> Reached { get; } = [];
+
+    /// <summary>True if the first call has the same effect each time it runs.</summary>
+    public bool IsPersistent { get; init; }
+
+    /// <summary>True if a path leads back to the first call after it has failed.</summary>
+    public bool IsRepeated =>
+        Reached.Any(block =>
+            block != Start.Block
+            && (block.FallThroughSuccessor?.Destination == Start.Block || block.ConditionalSuccessor?.Destination == Start.Block)
+        );
+
+    /// <summary>True if a continuation has received the failed task.</summary>
+    public bool IsContinued { get; set; }
+
+    /// <summary>Records that the body ends in a block with an exception or result.</summary>
+    public void AddExit(Value value, Condition condition, BasicBlock block)
+    {
+        Exits.Add(new(value, condition));
+        ExitBlocks.Add(block);
+    }
 
     public Value? FindEffect(List<CallEdge> edges) => edges.Count == 0 ? null : findEffect(edges);
 }

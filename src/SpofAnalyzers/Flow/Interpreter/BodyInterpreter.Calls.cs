@@ -34,13 +34,15 @@ internal sealed partial class BodyInterpreter
             return Value.False;
         }
 
-        if (PassFaulted(call) is { } passed)
+        if ((EvaluateAfterFailure(call) ?? PassFaulted(call)) is { } passed)
         {
             return passed;
         }
 
         var edges = _scenario is null ? _node.Edges : [];
-        var result = _graph.Dispatcher.Dispatch(call, CreateScope(operation, edges));
+        var scope = CreateScope(operation, edges);
+        _graph.Observer?.Invoke(scope.Point!);
+        var result = _graph.Dispatcher.Dispatch(call, scope);
         if (LibraryCalls.StartsHost(call))
         {
             Store(HostStartedKey, Value.True);

@@ -106,7 +106,7 @@ internal sealed partial class BodyInterpreter
             }
         }
 
-        _scenario!.Exits.Add(new(thrown, state.Condition));
+        _scenario!.AddExit(thrown, state.Condition, _block);
     }
 
     /// <summary>Returns true if a handler supplies a value, as opposed to only logging the failure or waiting.</summary>
@@ -174,7 +174,7 @@ internal sealed partial class BodyInterpreter
         var isCaused = IsHandlingOutage(state, block);
         if (_node.StartsHost && state[HostStartedKey].IsUnknown && !IsAfterHostStart())
         {
-            _scenario!.Exits.Add(new(new ErrorValue(isCaused), state.Condition));
+            _scenario!.AddExit(new ErrorValue(isCaused), state.Condition, block);
             return;
         }
 
@@ -182,7 +182,7 @@ internal sealed partial class BodyInterpreter
         foreach (var (outcome, condition) in outcomes)
         {
             var result = outcome is ErrorValue && isCaused ? new ErrorValue(IsCausedByOutage: true) : outcome;
-            _scenario!.Exits.Add(new(result, state.Condition.And(condition)));
+            _scenario!.AddExit(result, state.Condition.And(condition), block);
         }
     }
 
@@ -192,7 +192,7 @@ internal sealed partial class BodyInterpreter
     private Value ApplyFailure(IOperation operation, List<CallEdge> edges, Value result)
     {
         var effect = _hasFailed ? _scenario!.FindEffect(edges) : null;
-        if (!_hasFailed && operation == _scenario!.Start.Operation)
+        if (operation == _scenario!.Start.Operation && (!_hasFailed || _scenario.IsPersistent))
         {
             _hasFailed = true;
             effect = _scenario.Effect;

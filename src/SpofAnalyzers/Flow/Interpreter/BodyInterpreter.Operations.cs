@@ -68,7 +68,7 @@ internal sealed partial class BodyInterpreter
             IConversionOperation conversion => EvaluateConversion(conversion),
             IAwaitOperation await => Await(Evaluate(await.Operation)),
             IAssignmentOperation assignment => EvaluateAssignment(assignment),
-            IIncrementOrDecrementOperation step => Assign(step.Target, Forget(Evaluate(step.Target))),
+            IIncrementOrDecrementOperation step => Assign(step.Target, EvaluateStep(step)),
             IEventAssignmentOperation subscription => EvaluateSubscription(subscription),
             IBinaryOperation binary => EvaluateBinary(binary),
             IUnaryOperation unary => EvaluateUnary(unary),
@@ -90,7 +90,9 @@ internal sealed partial class BodyInterpreter
             ),
             IReturnOperation yield => Yield(Evaluate(yield.ReturnedValue)),
             ICaughtExceptionOperation => _state[CaughtKey],
-            IDefaultValueOperation => operation.Type is { IsValueType: true } ? Value.Unknown : Value.Null,
+            IDefaultValueOperation => operation.Type is { IsValueType: true, Name: not nameof(Nullable) }
+                ? Value.Unknown
+                : Value.Null,
             ITranslatedQueryOperation query => Evaluate(query.Operation),
             IParenthesizedOperation parenthesized => Evaluate(parenthesized.Operand),
             _ when operation.Kind == CollectionExpression => CreateCollection(operation, operation.ChildOperations),
@@ -98,8 +100,6 @@ internal sealed partial class BodyInterpreter
             _ => EvaluateChildren(operation),
         };
     }
-
-    private static Value Forget(Value _) => Value.Unknown;
 
     private static (string, IOperation) GetAnonymousMember(IAssignmentOperation initializer) =>
         ((initializer.Target as IMemberReferenceOperation)?.Member.Name ?? "", initializer.Value);
@@ -168,6 +168,8 @@ internal sealed partial class BodyInterpreter
                 compound.Target,
                 compound switch
                 {
+                    { OperatorKind: BinaryOperatorKind.Add } when _hasFailed && operand is Constant { Content: > 0 } =>
+                        FailureCounts.Positive,
                     { OperatorKind: BinaryOperatorKind.Add, Type.SpecialType: SpecialType.System_String } =>
                         TextIntrinsics.Concat([old, operand]),
                     { OperatorKind: BinaryOperatorKind.Add } when Call.IsFunction(operand) => Subscribe(
@@ -266,6 +268,11 @@ internal sealed partial class BodyInterpreter
     {
         var left = Evaluate(binary.LeftOperand);
         var right = Evaluate(binary.RightOperand);
+        if (_hasFailed && FailureCounts.Compare(left, binary.OperatorKind, right) is { } decided)
+        {
+            return Value.FromBoolean(decided);
+        }
+
         return binary.OperatorKind switch
         {
             BinaryOperatorKind.Equals => Operators.TestEqual(left, right).Simplify(),
@@ -349,6 +356,10 @@ internal sealed partial class BodyInterpreter
                 return Test.From(Value.True);
             case IConstantPatternOperation constant:
                 return Operators.TestEqual(value, Evaluate(constant.Value));
+            case IRelationalPatternOperation relation when _hasFailed:
+                return Test.From(
+                    Value.FromBoolean(FailureCounts.Compare(value, relation.OperatorKind, Evaluate(relation.Value)))
+                );
             case INegatedPatternOperation negated:
                 return Match(value, negated.Pattern).Not();
             case IBinaryPatternOperation binary:

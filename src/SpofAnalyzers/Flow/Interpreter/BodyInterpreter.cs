@@ -115,6 +115,7 @@ internal sealed partial class BodyInterpreter
         {
             _block = Blocks[ordinal];
             _blockState = _state = state;
+            _scenario?.Reached.Add(_block);
             EnterHandlers(worklist);
             foreach (var operation in _block.Operations)
             {

@@ -167,6 +167,7 @@ internal sealed class ResultIntrinsics : IIntrinsic
             "Throw" when call.Values.Prepend(call.Receiver).OfType<Thrown>().FirstOrDefault() is { } thrown => thrown,
             "ThrowIfNull" or "ThrowIfNullOrEmpty" or "ThrowIfNullOrWhiteSpace" when call[0] == Value.Null => CreateException(),
             "EnsureSuccessStatusCode" or "ThrowIfError" when call.Receiver is ErrorValue => CreateException(),
+            "Throw" when call.ReceiverType?.Name == "ExceptionDispatchInfo" => CreateException(),
             "ThrowError" => CreateException(),
             "Exit" or "FailFast" when call.ReceiverType?.Name == "Environment" => new ErrorValue(IsCausedByOutage: false),
             "StopApplication" or "AddModelError" or "SendErrorsAsync" => new ErrorValue(IsCausedByOutage: false),

@@ -77,7 +77,7 @@ internal static class CodePhase
             return true;
         }
 
-        return GetTypeMember(operation) is IMethodSymbol { MethodKind: MethodKind.Ordinary, ContainingType: { } type } method
+        return operation.GetTypeMember() is IMethodSymbol { MethodKind: MethodKind.Ordinary, ContainingType: { } type } method
             && (
                 (IsHosted(type) && !IsHostedStart(method) && method.Name is not ("StopAsync" or "StoppedAsync"))
                 || context.IsOrInherits(type, "Microsoft.AspNetCore.Mvc.ControllerBase")
@@ -91,7 +91,7 @@ internal static class CodePhase
         CancellationToken cancellationToken
     )
     {
-        if (GetTypeMember(operation) is not { ContainingType: var type } member || !IsHosted(type))
+        if (operation.GetTypeMember() is not { ContainingType: var type } member || !IsHosted(type))
         {
             return null;
         }
@@ -186,16 +186,4 @@ internal static class CodePhase
         || ((IsHostedStart(method) || method.Name == "StartedAsync") && IsHosted(method.ContainingType));
 
     private static bool IsHostedStart(ISymbol member) => member.Name is "StartAsync" or "StartingAsync";
-
-    /// <summary>Returns the member of a type that contains the operation, outside of all lambdas and local functions.</summary>
-    private static ISymbol? GetTypeMember(IOperation operation)
-    {
-        var member = operation.EnclosingSymbol();
-        while (member?.ContainingSymbol is IMethodSymbol outer)
-        {
-            member = outer;
-        }
-
-        return member;
-    }
 }

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The limits of all flow queries. A query that reaches a limit reports an unknown result, never an absent one.</summary>
+/// <summary>The limits of the queries of facts and rules. A query that reaches a limit reports an unknown result, never an absent one.</summary>
 internal static class FlowLimits
 {
     /// <summary>The maximum nesting of a recursive walk, and the maximum length of a call path.</summary>
@@ -14,4 +14,10 @@ internal static class FlowLimits
 
     /// <summary>The maximum number of uses of a name that are bound to prove that all callers of a method are known.</summary>
     public const int MaxCandidates = 20;
+
+    /// <summary>The maximum nesting of the helpers that are evaluated after a call has failed. Deeper ones return an unknown value.</summary>
+    public const int MaxHelperDepth = 2;
+
+    /// <summary>The maximum number of operations that are evaluated for one failed call.</summary>
+    public const int MaxOperations = 100_000;
 }

@@ -36,7 +36,10 @@ internal sealed class SourceProgram
 
     /// <summary>All types that are declared in source, including nested types.</summary>
     public IEnumerable<INamedTypeSymbol> Types =>
-        Compilations.SelectMany(compilation => GetTypes(compilation.Assembly.GlobalNamespace));
+        MayBind is null ? Compilations.SelectMany(compilation => GetTypes(compilation.Assembly.GlobalNamespace)) : [];
+
+    /// <summary>Restricts the program for a query about one body: it lists no types, and it has bodies only while this returns true.</summary>
+    public Func<bool>? MayBind { get; init; }
 
     /// <summary>A type parameter that no source code binds.</summary>
     public ITypeSymbol UnknownTypeParameter =>
@@ -49,7 +52,8 @@ internal sealed class SourceProgram
     public INamedTypeSymbol CreateMissingType(string name) => Compilations[0].CreateErrorTypeSymbol(null, name, 0);
 
     /// <summary>Returns the body of a method, or the initializer of a field or property; null if the source has none.</summary>
-    public MethodBody? GetBody(ISymbol member) => _bodies.GetOrAdd(member.OriginalDefinition, FindBody);
+    public MethodBody? GetBody(ISymbol member) =>
+        MayBind?.Invoke() == false ? null : _bodies.GetOrAdd(member.OriginalDefinition, FindBody);
 
     public SemanticModel GetModel(SyntaxTree tree) => GetModel(_compilationsByTree[tree], tree);
 

@@ -40,7 +40,7 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
     /// <summary>Returns true if an exception of the call leaves its function, outside of development.</summary>
     private bool Fails(IInvocationOperation call) =>
         !DevelopmentOnly.Covers(call)
-        && !Substitutes.Cover(call, context, cancellationToken)
+        && !CallProtection.MayBeHandled(call, context, cancellationToken)
         && CallProtection.ProtectionOfCall(call, context, cancellationToken)
             is { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false };
 

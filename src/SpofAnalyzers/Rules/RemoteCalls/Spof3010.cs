@@ -67,7 +67,7 @@ internal sealed class Spof3010() : OperationRule(Rule)
     private RuleFinding? OfLoop(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (
-            Spof3010Loop.Around(call) is not { } loop
+            Spof3010Loop.Around(call, context, cancellationToken) is not { } loop
             || DevelopmentOnly.Covers(call)
             || (loop.Waits && RetryUse.IsInBackground(call, context, cancellationToken))
         )

@@ -1,3 +1,5 @@
+using SpofAnalyzers.Resilience;
+
 namespace SpofAnalyzers.Rules;
 
 /// <summary>A hand-written loop that makes a call until it succeeds, however often it fails.</summary>
@@ -5,42 +7,15 @@ namespace SpofAnalyzers.Rules;
 internal sealed record Spof3010Loop(bool Waits)
 {
     /// <summary>The loop around the call; null where it ends by itself, counts, or may be cancelled.</summary>
-    public static Spof3010Loop? Around(IInvocationOperation call)
-    {
-        ITryOperation? attempt = null;
-        for (IOperation child = call, parent = call.Parent!; parent is not null; child = parent, parent = parent.Parent!)
-        {
-            switch (parent)
-            {
-                case IAnonymousFunctionOperation or ILocalFunctionOperation:
-                    return null;
-                case ITryOperation guarded when ReferenceEquals(guarded.Body, child):
-                    attempt ??= guarded;
-                    break;
-                case ILoopOperation loop:
-                    return attempt is not null && loop.IsEndless() && Swallows(attempt) && Ends(loop) && !MayStop(loop)
-                        ? new(loop.Pauses())
-                        : null;
-            }
-        }
-
-        return null;
-    }
-
-    /// <summary>True when every failure of the network lets the loop go on.</summary>
-    private static bool Swallows(ITryOperation attempt) =>
-        attempt.Catches.Any(c =>
-            c.Filter is null
-            && c.ExceptionType?.Name is null or "Object" or "Exception" or "HttpRequestException"
-            && !c
-                .Handler.InThisFunction()
-                .Any(o =>
-                    o
-                        is IReturnOperation
-                            or IThrowOperation
-                            or IBranchOperation { BranchKind: BranchKind.Break or BranchKind.GoTo }
-                )
-        );
+    public static Spof3010Loop? Around(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
+        call.Ancestors().FirstOrDefault(a => a is ILoopOperation or IAnonymousFunctionOperation or ILocalFunctionOperation)
+            is ILoopOperation loop
+        && loop.IsEndless()
+        && Ends(loop)
+        && !MayStop(loop)
+        && LocalExceptionFlow.Get(context).Throw(call, Failure.Usual.Exceptions, cancellationToken).IsEndless
+            ? new(loop.Pauses())
+            : null;
 
     /// <summary>True for a loop that success leaves; one that never ends is a poll.</summary>
     private static bool Ends(ILoopOperation loop) =>

@@ -50,7 +50,7 @@ internal sealed class Spof2008() : OperationRule(Rule)
             || fact.Options.Contains(ClientOptions.MayConnectLater)
             || ConnectionValues.IsIgnored(fact.Address.Key, context)
             || Spof2008Start.Consequence(call, context, cancellationToken) is not { } consequence
-            || Substitutes.Cover(operation, context, cancellationToken)
+            || CallProtection.MayBeHandled(operation, context, cancellationToken)
         )
         {
             return null;

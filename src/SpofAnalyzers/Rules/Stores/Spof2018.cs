@@ -26,9 +26,7 @@ internal sealed class Spof2018() : OperationRule(Rule)
         ["Get", "GetAsync", "GetString", "GetStringAsync", "StringGet", "StringGetAsync"];
 
     public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        Caches.Append("GetDatabase").Any(TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken).MayMention)
-        && !node.Ancestors()
-            .Any(a => a is BlockSyntax { Parent: TryStatementSyntax { Catches: var handlers } } && handlers.Any(GoesOn));
+        Caches.Append("GetDatabase").Any(TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken).MayMention);
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -64,13 +62,6 @@ internal sealed class Spof2018() : OperationRule(Rule)
             : null;
     }
 
-    /// <summary>By syntax, so that code which does it right is not bound for this rule.</summary>
-    private static bool GoesOn(CatchClauseSyntax handler) =>
-        (
-            handler.Declaration is null
-            || TreeNames.NameOf(handler.Declaration.Type) is "Exception" or "RedisException" or "RedisConnectionException"
-        ) && !handler.DescendantNodes().Any(n => n is ThrowStatementSyntax or ReturnStatementSyntax);
-
     private static bool IsOfCache(IInvocationOperation call) => Caches.Contains(call.Receiver()?.Type?.Name);
 
     private static bool IsSource(IInvocationOperation call) =>
@@ -98,13 +89,13 @@ internal sealed class Spof2018() : OperationRule(Rule)
             );
 
     private static bool IsHandled(IInvocationOperation read, FactContext context, CancellationToken cancellationToken) =>
-        Substitutes.Cover(read, context, cancellationToken)
+        CallProtection.MayBeHandled(read, context, cancellationToken)
         || CallProtection.ProtectionOfCall(read, context, cancellationToken)
             is { Outcome: CallOutcome.Substitutes or CallOutcome.Unknown }
                 or { Pipeline.HasFallback: null }
         || (
             SourceBodies.BodiesInCompilation(context).EnclosingMethod(read, cancellationToken) is { } method
             && Callers.Get(context).FindAll(method, cancellationToken) is { } callers
-            && callers.All(c => Substitutes.Cover(c, context, cancellationToken))
+            && callers.All(c => CallProtection.MayBeHandled(c, context, cancellationToken))
         );
 }

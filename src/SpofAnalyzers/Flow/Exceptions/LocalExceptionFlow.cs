@@ -1,0 +1,233 @@
+using System.Collections.Concurrent;
+using Microsoft.CodeAnalysis.FlowAnalysis;
+
+namespace SpofAnalyzers.Flow;
+
+/// <summary>
+/// Runs the failure pass of <see cref="ExceptionFlow"/> for one call in one function. Facts and rules use it, because they cannot
+/// evaluate the whole program. Only the function and the nearest helpers on its failure path are bound. The class is thread-safe.
+/// </summary>
+internal sealed class LocalExceptionFlow
+{
+    private static readonly FailedCall Unhandled = new(CallOutcome.Propagates);
+    private static readonly FailedCall Undecided = new(CallOutcome.Unknown);
+
+    private readonly FactContext _context;
+    private readonly ConcurrentDictionary<(IOperation Call, string Exceptions), FailedCall> _results = new();
+    private readonly ConcurrentDictionary<(IOperation Call, Value Result), CallOutcome> _returns = new();
+
+    private LocalExceptionFlow(FactContext context) => _context = context;
+
+    /// <summary>Returns the instance that belongs to the compilation.</summary>
+    public static LocalExceptionFlow Get(FactContext context) => context.GetOrCreate(c => new LocalExceptionFlow(c));
+
+    /// <summary>Returns the try statements with catch clauses that protect an operation in its function, innermost first.</summary>
+    public static IEnumerable<ITryOperation> GetTryStatements(IOperation operation) =>
+        operation
+            .Ancestors()
+            .TakeWhile(a => !IsFunction(a))
+            .OfType<IBlockOperation>()
+            .Select(block =>
+                block.Parent is ITryOperation { Catches.IsEmpty: false } statement && statement.Body == block ? statement : null
+            )
+            .OfType<ITryOperation>();
+
+    /// <summary>Returns how the function continues if a call throws, or if the task that it returns fails.</summary>
+    /// <param name="call">The call.</param>
+    /// <param name="exceptions">The full names of the exceptions that it may throw. The one that the earliest handler catches applies.</param>
+    /// <param name="cancellationToken">Stops the analysis.</param>
+    public FailedCall Throw(IOperation call, IReadOnlyList<string> exceptions, CancellationToken cancellationToken)
+    {
+        if (
+            !GetTryStatements(call).Any()
+            && call.User() is not IInvocationOperation { TargetMethod.Name: nameof(Task.ContinueWith), Arguments.Length: 1 }
+        )
+        {
+            return Unhandled;
+        }
+
+        return _results.GetOrAdd((call, string.Join(" ", exceptions)), _ =>
+        {
+            var pass = new Pass(call, _context, cancellationToken);
+            var results = exceptions
+                .Select(pass.Throw)
+                .OrderBy(result => result.Handlers is [var first, ..] ? first.Syntax.SpanStart : int.MaxValue);
+            return results.FirstOrDefault() ?? Undecided;
+        });
+    }
+
+    /// <summary>Returns how the function continues if a call returns the <see cref="FailedCall.Result"/> of a failed callee.</summary>
+    public CallOutcome Return(IOperation call, Value result, CancellationToken cancellationToken) =>
+        _returns.GetOrAdd((call, result), _ => new Pass(call, _context, cancellationToken).Run(result).Outcome);
+
+    private static bool IsFunction(IOperation operation) => operation is IAnonymousFunctionOperation or ILocalFunctionOperation;
+
+    /// <summary>The interpreter for one call. It is not shared, so that a result does not depend on the order of the queries.</summary>
+    private sealed class Pass
+    {
+        private readonly IOperation _call;
+        private readonly CallGraph _graph;
+        private readonly CallNode? _node;
+        private readonly FlowPoint? _point;
+        private bool _mayBind = true;
+
+        public Pass(IOperation call, FactContext context, CancellationToken cancellationToken)
+        {
+            _call = call;
+            var program = new SourceProgram([context.Compilation, .. context.Sources.Others], cancellationToken)
+            {
+                MayBind = () => _mayBind && (_graph?.Depth ?? 0) < FlowLimits.MaxHelperDepth,
+            };
+
+            // The caller names the call that fails, so no client has to be recognized.
+            _graph = new(program, new([], LibraryModels.Empty), FlowLimits.MaxOperations);
+            if (FindBody(program) is not { } body)
+            {
+                return;
+            }
+
+            // The normal pass only finds the state before the call, so it does not enter callees.
+            var owner = _graph.Types.Close(call.EnclosingSymbol()?.ContainingType, null);
+            _node = new(
+                0,
+                new(
+                    body,
+                    owner is null ? Value.Unknown : _graph.Types.GetPlaceholder(owner, isExact: true),
+                    null,
+                    ValueList<Value>.Empty
+                )
+            );
+            FlowPoint? found = null;
+            _graph.Observer = point => found = IsCall(point.Operation) ? point : found;
+            _mayBind = false;
+            new BodyInterpreter(_graph, _node).TryEvaluate();
+            _mayBind = true;
+            _graph.Observer = null;
+            _point = found;
+        }
+
+        public FailedCall Throw(string exception)
+        {
+            var thrown = new Thrown(new([_graph.Types.GetByName(exception)]), IsOutage: true);
+            return Run(_call.Type?.Name is nameof(Task) or nameof(ValueTask) ? new Faulted(thrown) : thrown);
+        }
+
+        public FailedCall Run(Value effect)
+        {
+            if (_node is null || _point is null)
+            {
+                return Undecided;
+            }
+
+            var scenario = new FailureScenario(_point, effect, _ => null) { IsPersistent = true };
+            if (!new BodyInterpreter(_graph, _node, scenario).TryEvaluate() || scenario.UnknownReason is not null)
+            {
+                return Undecided;
+            }
+
+            var handlers = FindEnteredHandlers(scenario);
+            if (effect is Thrown or Faulted && handlers.Count == 0 && !scenario.IsContinued)
+            {
+                return Unhandled;
+            }
+
+            FailureCauses.Attribute(_node.Context!.Body.Graph, scenario);
+            var outcome = Classify(scenario);
+            return new(
+                outcome == CallOutcome.Rethrows && scenario.IsContinued && handlers.Count == 0 ? CallOutcome.Propagates : outcome
+            )
+            {
+                Handlers = handlers,
+                IsRepeated = scenario.IsRepeated,
+                IsEndless = scenario is { IsRepeated: true, Exits.Count: 0 },
+                Result = GetSignal(scenario),
+            };
+        }
+
+        private CallOutcome Classify(FailureScenario scenario)
+        {
+            // An endless loop that survives the failure has no exit.
+            if (scenario.Exits.Count == 0)
+            {
+                return CallOutcome.Substitutes;
+            }
+
+            // A health check that reports the failure has done its work.
+            var result = _node!.Context!.Body.Method?.ReturnType as INamedTypeSymbol;
+            if (
+                result?.TypeArguments.FirstOrDefault()?.Name == "HealthCheckResult"
+                && !scenario.Exits.Exists(exit => exit.Value is Thrown { IsCausedByOutage: true })
+            )
+            {
+                return CallOutcome.Substitutes;
+            }
+
+            var outcomes = ExceptionFlow.Classify(_node, scenario).Where(outcome => !outcome.Condition.IsFalse).ToList();
+            if (outcomes.TrueForAll(outcome => !ResultIntrinsics.IsError(outcome.Effect)))
+            {
+                return CallOutcome.Substitutes;
+            }
+
+            return outcomes is [{ UnknownReason: null }] ? CallOutcome.Rethrows : CallOutcome.Unknown;
+        }
+
+        /// <summary>The contents of a collection are not tracked across functions, so an empty one becomes an unknown value.</summary>
+        private static Value? GetSignal(FailureScenario scenario) =>
+            scenario.Exits.Select(exit => exit.Value).Where(value => !ResultIntrinsics.IsError(value)).Distinct().ToList() switch
+            {
+                [Constant { Content: null or false or "" } only] => only,
+                [Instance { Elements: [], HasUnknownElements: false }] => Value.Unknown,
+                _ => null,
+            };
+
+        private List<ICatchClauseOperation> FindEnteredHandlers(FailureScenario scenario)
+        {
+            var blocks = _node!.Context!.Body.Graph.Blocks;
+            return
+            [
+                .. GetTryStatements(_call)
+                    .SelectMany(statement => statement.Catches)
+                    .Zip(BodyInterpreter.GetHandlers(_point!.Block), (clause, region) => (Clause: clause, Region: region))
+                    .Where(handler => scenario.Reached.Contains(blocks[GetCatchRegion(handler.Region).FirstBlockOrdinal]))
+                    .Select(handler => handler.Clause),
+            ];
+        }
+
+        private static ControlFlowRegion GetCatchRegion(ControlFlowRegion handler) =>
+            handler.Kind == ControlFlowRegionKind.FilterAndHandler ? handler.NestedRegions[1] : handler;
+
+        private bool IsCall(IOperation operation) =>
+            operation.Syntax == _call.Syntax && operation.Kind == _call.Kind && operation.IsImplicit == _call.IsImplicit;
+
+        /// <summary>Returns the innermost method, lambda or local function around the call.</summary>
+        private MethodBody? FindBody(SourceProgram program)
+        {
+            var member = _call.GetTypeMember();
+            var body = member is null ? null : program.GetBody((member as IFieldSymbol)?.AssociatedSymbol ?? member);
+            foreach (var function in _call.Ancestors().Where(IsFunction).Reverse())
+            {
+                body = body is null ? null : FindNested(body, function.Syntax);
+            }
+
+            return body;
+        }
+
+        private static MethodBody? FindNested(MethodBody body, SyntaxNode function)
+        {
+            if (
+                body.Graph.LocalFunctions.FirstOrDefault(local => local.DeclaringSyntaxReferences[0].Span == function.Span) is
+                { } found
+            )
+            {
+                return body.GetLocalFunction(found);
+            }
+
+            var lambda = body
+                .Graph.Blocks.SelectMany(block => block.Operations.Append(block.BranchValue))
+                .SelectMany(operation => operation.DescendantsAndSelf())
+                .OfType<IFlowAnonymousFunctionOperation>()
+                .FirstOrDefault(candidate => candidate.Syntax == function);
+            return lambda is null ? null : body.GetLambda(lambda);
+        }
+    }
+}
