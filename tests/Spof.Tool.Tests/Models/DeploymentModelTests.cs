@@ -224,7 +224,7 @@ public sealed class DeploymentModelTests
         var text = new[] { ModelsPage.OperatorModel, ModelsPage.ModuleModel }.Single(model =>
             model.Contains(right, StringComparison.Ordinal)
         );
-        var line = text[..text.IndexOf(right, StringComparison.Ordinal)].Count('\n') + 1;
+        var line = text.AsSpan(0, text.IndexOf(right, StringComparison.Ordinal)).Count('\n') + 1;
         using var repository = new SmallSystem()
             .Program("desk", "", "")
             .Deploy("desk", 1)
