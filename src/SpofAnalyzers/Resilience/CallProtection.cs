@@ -54,7 +54,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
     {
         var outcome = IsForgotten(call) ? CallOutcome.Substitutes : CallOutcome.Propagates;
         var isRetried = false;
-        var isRepeated = false;
+        bool isRepeated;
         var attempts = new List<ITryOperation>();
         var failed = new List<ITryOperation>();
         Value? answer = null;

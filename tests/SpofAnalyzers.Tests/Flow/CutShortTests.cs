@@ -1,5 +1,4 @@
 using SpofAnalyzers.Flow;
-using SpofAnalyzers.Resilience;
 using SpofAnalyzers.Tests.Facts;
 using SpofAnalyzers.Tests.Http;
 

@@ -1,6 +1,5 @@
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Flow;
-using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Tests.Http;
 

@@ -1,6 +1,5 @@
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Flow;
-using SpofAnalyzers.Resilience;
 using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Http;

@@ -1,5 +1,4 @@
 using SpofAnalyzers.Flow;
-using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Tests.Http;
 

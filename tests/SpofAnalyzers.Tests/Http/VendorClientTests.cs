@@ -1,7 +1,6 @@
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Flow;
-using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Tests.Http;
 

@@ -69,14 +69,14 @@ internal sealed class LocalExceptionFlow
         private readonly CallGraph _graph;
         private readonly CallNode? _node;
         private readonly FlowPoint? _point;
-        private bool _mayBind = true;
 
         public Pass(IOperation call, FactContext context, CancellationToken cancellationToken)
         {
             _call = call;
+            var mayBind = true;
             var program = new SourceProgram([context.Compilation, .. context.Sources.Others], cancellationToken)
             {
-                MayBind = () => _mayBind && (_graph?.Depth ?? 0) < FlowLimits.MaxHelperDepth,
+                MayBind = () => mayBind && (_graph?.Depth ?? 0) < FlowLimits.MaxHelperDepth,
             };
 
             // The caller names the call that fails, so no client has to be recognized.
@@ -99,9 +99,9 @@ internal sealed class LocalExceptionFlow
             );
             FlowPoint? found = null;
             _graph.Observer = point => found = IsCall(point.Operation) ? point : found;
-            _mayBind = false;
+            mayBind = false;
             new BodyInterpreter(_graph, _node).TryEvaluate();
-            _mayBind = true;
+            mayBind = true;
             _graph.Observer = null;
             _point = found;
         }

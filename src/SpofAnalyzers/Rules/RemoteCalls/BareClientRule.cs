@@ -1,7 +1,6 @@
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Connections;
 using SpofAnalyzers.Facts;
-using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
