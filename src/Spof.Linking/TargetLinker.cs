@@ -246,11 +246,13 @@ internal sealed class TargetLinker(
                 var closure = _closure.WithReferences(run.Project).ToArray();
                 var configuration = new EffectiveConfiguration(
                     closure.Reverse().SelectMany(p => p.Configuration),
-                    container, Environment)
-{
-    HasUnknownSources = workload.Unknowns.Any(unknown => unknown.What == Unknown.Environment),
-    IsComplete = graph.Declaration.Kind == TargetKind.Aspire,
-};
+                    container,
+                    Environment
+                )
+                {
+                    HasUnknownSources = workload.Unknowns.Any(unknown => unknown.What == Unknown.Environment),
+                    IsComplete = graph.Declaration.Kind == TargetKind.Aspire,
+                };
                 read.UnionWith(codeEdges.AddCodeEdges(component, workload.Scope, run, closure, configuration));
                 ProbeEdges.AddProbeEdges(graph, component, container);
                 graph.Ends?.AddProgram(component.Id, workload.Scope, closure, configuration);

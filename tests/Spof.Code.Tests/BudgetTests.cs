@@ -31,7 +31,7 @@ public sealed class BudgetTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Generic_recursion_is_a_gap_of_its_program_only()
+    public async Task Generic_recursion_is_unknown_in_its_program_only()
     {
         using var repository = new Repository()
             .With("A/A.csproj", Web)
@@ -39,9 +39,13 @@ public sealed class BudgetTests
             .With("B/B.csproj", Web)
             .With("B/Program.cs", Start + PlainRecursion);
 
-        var model = await repository.ReadAsync(budget: new(0.01), cancellationToken: Cancellation);
+        var model = await repository.ReadAsync(cancellationToken: Cancellation);
 
-        Assert.Equal(Project.Path, Assert.Single(model.Gaps, gap => gap.IsOverLimit).At.Path);
+        var unknown = Assert.Single(model.Projects[0].Entries.SelectMany(entry => entry.Unknowns));
+        Assert.Equal(
+            ("A/Program.cs", "a generic method calls itself with ever larger type arguments"),
+            (unknown.At!.Path, unknown.Reason)
+        );
         Assert.Equal([true, false], model.Projects.Select(p => p.Entries.Any(entry => !entry.Unknowns.IsEmpty)));
     }
 
@@ -51,7 +55,7 @@ public sealed class BudgetTests
         using var repository = new Repository().With("A/A.csproj", Web).With("A/Program.cs", Start + GenericRecursion);
         var cache = Directory.CreateTempSubdirectory("spof-test-");
 
-        var model = await repository.ReadAsync(cache: cache.FullName, budget: new(0.01), cancellationToken: Cancellation);
+        var model = await repository.ReadAsync(cache: cache.FullName, budget: new(0.0002), cancellationToken: Cancellation);
 
         var entries = cache.GetFiles("*.json", SearchOption.AllDirectories);
         cache.Delete(recursive: true);

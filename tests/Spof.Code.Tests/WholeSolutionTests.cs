@@ -381,8 +381,9 @@ public sealed class WholeSolutionTests
     [InlineData("Keys.Value", "Services:Catalog")]
     [InlineData("Keys.Property", "Services:Catalog")]
     [InlineData("Keys.Of(\"Catalog\")", "Services:Catalog")]
-    [InlineData("Keys.Open", null)]
-    [InlineData("Keys.Chosen(true)", null)]
+    [InlineData("Keys.Open", "Services:Catalog")]
+    [InlineData("Keys.Chosen(true)", "A")]
+    [InlineData("Console.ReadLine()", null)]
     public async Task Keys_that_another_project_holds(string key, string? expected)
     {
         var shop = await Read(

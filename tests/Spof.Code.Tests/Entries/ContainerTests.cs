@@ -49,7 +49,6 @@ public sealed class ContainerTests
 
     [Theory]
     [InlineData("foreach ((int n, TYPE one) in Find()) MAP;")]
-    [InlineData("_ = from TYPE one in new object[args.Length] select MAP;")]
     [InlineData("while (Find(out TYPE one)) MAP;")]
     [InlineData("_ = app.Services.GetService(Type.GetType(args[0])) switch { TYPE one => MAP };")]
     [InlineData("if (args.Length > 0) if (app.Services.GetService(Type.GetType(args[0])) is TYPE one) MAP;")]

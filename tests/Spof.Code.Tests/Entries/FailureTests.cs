@@ -89,7 +89,7 @@ public sealed class FailureTests
     [InlineData("return await Safely(() => ships.CountAsync());", "Ships (Soft)")]
     [InlineData("return await Twice(() => ships.CountAsync());", "Ships")]
     [InlineData("_ = ships.CountAsync(); return 0;", "Ships (Soft)")]
-    [InlineData("return await Again(() => ships.CountAsync(), 3);", "Ships")]
+    [InlineData("return await Again(() => ships.CountAsync(), 3);", "Ships (Unknown)")]
     [InlineData("_ = Console.Out.WriteLineAsync(await weather.NowAsync()); return 0;", "Weather")]
     [InlineData("_ = await ships.CountAsync(); return 0;", "Ships")]
     [InlineData(

@@ -149,7 +149,7 @@ public class GuardTests
 
     [Theory]
     [InlineData(
-        "services.AddAuthentication(JwtBearerDefaults.AuthenticationScheme).AddJwtBearer(o => o.Events = new() { OnTokenValidated = Check });",
+        "services.AddAuthentication(JwtBearerDefaults.AuthenticationScheme).AddJwtBearer(o => o.Events = new JwtBearerEvents { OnTokenValidated = Check });",
         " Ships",
         " Ships (Unknown)"
     )]

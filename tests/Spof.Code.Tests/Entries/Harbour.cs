@@ -52,6 +52,14 @@ internal static class Harbour
         string routes,
         string code = "",
         params (string Path, string Text)[] files
+    ) => Describe(await ReadAsync(services, routes, code, files));
+
+    /// <summary>Analyzes the program. The parameters are those of <see cref="NeedsAsync"/>.</summary>
+    public static async Task<CodeProject> ReadAsync(
+        string services,
+        string routes,
+        string code,
+        params (string Path, string Text)[] files
     )
     {
         var declaresControllers = code.Contains("Controller", StringComparison.Ordinal);
@@ -70,8 +78,15 @@ internal static class Harbour
         }
 
         var model = await repository.ReadAsync();
-        Assert.DoesNotContain(model.Gaps, g => g.Reason.Contains("could not be read completely", StringComparison.Ordinal));
-        var project = Assert.Single(model.Projects);
+        Assert.DoesNotContain(model.Gaps, g =>
+            g.IsInternalError || g.Reason.Contains("could not be read completely", StringComparison.Ordinal)
+        );
+        return Assert.Single(model.Projects);
+    }
+
+    /// <summary>Lists the dependencies of each entry point.</summary>
+    public static string Describe(CodeProject project)
+    {
         var names = project.Dependencies.ToDictionary(
             d => d.Id,
             d => d.Address.Key?.Split(':')[^1] ?? d.Address.Endpoints[0].Host

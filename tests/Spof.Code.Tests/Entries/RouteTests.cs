@@ -56,7 +56,7 @@ public sealed class RouteTests
             )
         );
 
-    /// <summary>A component of Blazor is on no route that code maps, and a part of the libraries is used by nobody.</summary>
+    /// <summary>No evaluated code maps the component, and nothing uses the other class.</summary>
     [Fact]
     public async Task What_a_framework_finds_by_itself_stands_for_itself() =>
         Assert.Equal(

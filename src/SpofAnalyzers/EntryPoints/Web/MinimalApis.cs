@@ -73,9 +73,7 @@ internal static class MinimalApis
 
         return mapping switch
         {
-            { Name: "Run" }
-                when mapping.Callback is null
-                    || mapping.GetChain().Any(RequestPipeline.IsBranch) => [],
+            { Name: "Run" } when mapping.Callback is null || mapping.GetChain().Any(RequestPipeline.IsBranch) => [],
             { Name: "Run" or "MapFallback", Arguments.Length: 1 } => [(AnyPath, Condition.True)],
             { Name: "MapWhen" } => [(RouteNames.Join(GetBranchPrefix(mapping, graph), AnyPath), Condition.True)],
             { Name: "Map", Callback: null } or { Arguments.Length: < 2 } => [],

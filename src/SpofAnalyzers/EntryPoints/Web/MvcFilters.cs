@@ -59,12 +59,9 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
         }
     }
 
-    private static bool IsFilter(AttributeData attribute) =>
-        attribute.AttributeClass is { } type
-        && (
-            type.Locations.Any(location => location.IsInSource)
-            || type.AllInterfaces.Any(contract => contract.Name == "IFilterMetadata")
-        );
+    private bool IsFilter(AttributeData attribute) =>
+        graph.Types.Close(attribute.AttributeClass, null) is { } type
+        && (type.IsSource || type.FindLibraryType("IFilterMetadata") is not null);
 
     private CallNode CreateFilter(AttributeData attribute)
     {

@@ -105,15 +105,13 @@ internal sealed class RequestPipeline(WebApplicationModel web)
             .Where(IsSeparateBranch)
             .All(branch => entry.Mapping?.GetChain().Any(link => link.Syntax == branch.Syntax) == true);
 
-    private static bool IsSeparateBranch(Call link) => link is { IsCallback: true, Name: "Map" or "MapWhen" or "UseExceptionHandler" or "UseStatusCodePages" };
+    private static bool IsSeparateBranch(Call link) =>
+        link is { IsCallback: true, Name: "Map" or "MapWhen" or "UseExceptionHandler" or "UseStatusCodePages" };
 
-private Step CreateMiddleware(Call call)
+    private Step CreateMiddleware(Call call)
     {
         var condition = call.Condition;
-        foreach (
-            var branch in call.GetChain()
-                .Where(link => IsBranch(link) && !IsSeparateBranch(link))
-        )
+        foreach (var branch in call.GetChain().Where(link => IsBranch(link) && !IsSeparateBranch(link)))
         {
             condition = condition.And(branch.Name == "UseWhen" ? EvaluatePredicate(branch, _graph) : CreateUncertainty(branch));
         }

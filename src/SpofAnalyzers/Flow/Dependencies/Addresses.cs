@@ -72,7 +72,12 @@ internal static class Addresses
     {
         if (address is not Setting setting)
         {
-            return new() { Source = AddressSource.Literal, Text = address.AsString, Location = location };
+            return new()
+            {
+                Source = AddressSource.Literal,
+                Text = address.AsString,
+                Location = location,
+            };
         }
 
         return new()

@@ -306,7 +306,10 @@ internal sealed class ClientIntrinsics : IIntrinsic
     private static bool IsLocal(Call call, Connection connection, LibraryModels models)
     {
         var type = call.ReceiverType?.Name ?? (call.Receiver as Instance)?.Type?.Name ?? "";
-        if (ObjectMembers.Contains(call.Name) || call.Method?.MethodKind == MethodKind.Constructor) { return true; }
+        if (ObjectMembers.Contains(call.Name) || call.Method?.MethodKind == MethodKind.Constructor)
+        {
+            return true;
+        }
 
         if (
             ListsAsRemote(connection, type, call.Name)

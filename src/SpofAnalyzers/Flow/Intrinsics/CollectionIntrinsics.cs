@@ -68,12 +68,23 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             : Query(elements, call, scope);
     }
 
-    /// <summary>Code that has not been evaluated yet can add to a mutable collection, except during startup, which runs in order.</summary>
-    private static bool IsComplete(Value value, CallScope scope) =>
-        value is Instance { Elements: { } elements, HasUnknownElements: false } instance
-        && (
-            instance.Type is null || (elements.Count > 0 && (scope.IsStartup || instance.Type.Symbol.TypeKind == TypeKind.Array))
-        );
+    /// <summary>
+    /// Code that has not been evaluated yet can add to a mutable collection. Startup code runs in order, and a registry of types,
+    /// delegates or services that it has filled does not change later.
+    /// </summary>
+    private static bool IsComplete(Value value, CallScope scope)
+    {
+        if (value is not Instance { Elements: { } elements, HasUnknownElements: false } collection)
+        {
+            return false;
+        }
+
+        var isRegistry =
+            collection.IsSingleton
+            && elements.TrueForAll(element => element.Value is TypeValue or Function or Instance { IsSingleton: true });
+        return collection.Type is null
+            || (elements.Count > 0 && (scope.IsStartup || isRegistry || collection.Type.Symbol.TypeKind == TypeKind.Array));
+    }
 
     private static bool IsCollection(ClosedType? type) =>
         type is { IsSystem: true, Arguments.IsEmpty: false } && type.FindLibraryType(nameof(IEnumerable<>)) is not null;

@@ -239,7 +239,9 @@ internal static class LibraryCalls
         }
 
         InvokeCallbacks(call, scope.AsCallback());
-        return FindReturnedArgument(call) ?? FindConvertedObject(call, scope) ?? (scope.IsStartup ? CreateResult(call, call.ResultType, scope) : Value.Unknown);
+        return FindReturnedArgument(call)
+            ?? FindConvertedObject(call, scope)
+            ?? (scope.IsStartup ? CreateResult(call, call.ResultType, scope) : Value.Unknown);
     }
 
     private static Instance Clone(Instance original, Call call, CallScope scope)
@@ -256,7 +258,9 @@ internal static class LibraryCalls
 
     /// <summary>An unbound method that is closed over one source type, like a mapper or a deserializer, returns that type.</summary>
     private static Instance? FindConvertedObject(Call call, CallScope scope) =>
-        call is { IsBound: false, TypeArguments: [.., { IsSource: true } type], Callback: null } ? scope.Types.GetPlaceholder(type, isExact: false) : null;
+        call is { IsBound: false, TypeArguments: [.., { IsSource: true } type], Callback: null }
+            ? scope.Types.GetPlaceholder(type, isExact: false)
+            : null;
 
     /// <summary>Returns the argument of a guard method, which has the signature <c>T Method&lt;T&gt;(T value)</c>.</summary>
     private static Value? FindReturnedArgument(Call call)

@@ -27,10 +27,21 @@ internal sealed class TextIntrinsics : IIntrinsic
         }
 
         var primary = union.Options.Where(option => !union.Options.Any(other => IsDefaultFor(option, other)));
-        return Union.Create(primary.Select(option => option.Value is Setting setting ? option with { Value = setting with { Fallback = FindFallback(option) } } : option));
+        return Union.Create(
+            primary.Select(option =>
+                option.Value is Setting setting
+                    ? option with
+                    {
+                        Value = setting with { Fallback = FindFallback(option) },
+                    }
+                    : option
+            )
+        );
 
         Value? FindFallback(Option option) =>
-            union.Options.Where(other => IsDefaultFor(other, option)).ToList() is [_, ..] defaults ? RemoveDefaults(Union.Create(defaults)) : null;
+            union.Options.Where(other => IsDefaultFor(other, option)).ToList() is [_, ..] defaults
+                ? RemoveDefaults(Union.Create(defaults))
+                : null;
 
         static bool IsDefaultFor(Option option, Option other) =>
             other.Value is Setting setting && other.Value != option.Value && option.Condition.And(setting.Is("").Not()).IsFalse;

@@ -73,10 +73,14 @@ internal sealed class ServiceResolver(CallGraph graph)
             var registrations = FindRegistrations(type, key, prefersClosed: true);
             var value =
                 registrations.Count == 0 ? ResolveUnregistered(type, key, inner) : Select(type, registrations, isOptional, inner);
-            
+
             // The result of a factory that could not be evaluated is one of the implementations.
             var isAbstract = registrations.Count > 0 && !type.IsConcrete && !type.IsSystem;
-            return value.Map(option => option.IsUnknown ? CreateBuiltIn(type, key) ?? (isAbstract ? ResolveUnregistered(type, key, inner) : option) : option);
+            return value.Map(option =>
+                option.IsUnknown
+                    ? CreateBuiltIn(type, key) ?? (isAbstract ? ResolveUnregistered(type, key, inner) : option)
+                    : option
+            );
         });
 
     /// <summary>Returns all services of a type, as a sequence.</summary>
@@ -88,7 +92,8 @@ internal sealed class ServiceResolver(CallGraph graph)
             {
                 elements =
                 [
-                    .. FindImplementations(type, includesGeneric: true).Select(implementation => new Element(Activate(implementation, inner), Condition.True)),
+                    .. FindImplementations(type, includesGeneric: true)
+                        .Select(implementation => new Element(Activate(implementation, inner), Condition.True)),
                 ];
             }
 
@@ -307,7 +312,11 @@ internal sealed class ServiceResolver(CallGraph graph)
         var owner = scope with { Location = registration.Call.NameSyntax };
         owner = registration.IsSingleton ? owner.LimitTo(Need.Start, SingletonReason) : owner;
         return GetOrCreate((registration, service), owner, inner =>
-            graph.CreateObjects(registration.IsSingleton, () => Instantiate(registration, service, decorated, inner), registration.Call.Condition)
+            graph.CreateObjects(
+                registration.IsSingleton,
+                () => Instantiate(registration, service, decorated, inner),
+                registration.Call.Condition
+            )
         );
     }
 

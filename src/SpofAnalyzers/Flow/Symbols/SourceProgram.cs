@@ -43,7 +43,7 @@ internal sealed class SourceProgram
 
     /// <summary>A type parameter that no source code binds.</summary>
     public ITypeSymbol UnknownTypeParameter =>
-        FindType("System.Converter`2")?.TypeParameters[0] ?? (ITypeSymbol)CreateMissingType("Unknown");
+        field ??= FindType("System.Converter`2")?.TypeParameters[0] ?? (ITypeSymbol)CreateMissingType("Unknown");
 
     /// <summary>Returns a type by its metadata name; null if no project references it.</summary>
     public INamedTypeSymbol? FindType(string fullName) =>

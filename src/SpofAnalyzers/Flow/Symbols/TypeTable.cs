@@ -12,6 +12,7 @@ internal sealed class TypeTable
     private readonly Dictionary<ClosedType, ClosedType[]> _implementations = [];
     private readonly Dictionary<(ClosedType, bool), Instance> _placeholders = [];
     private readonly Dictionary<string, ILookup<string, ClosedType>> _byFirstArgument = new(StringComparer.Ordinal);
+
     private ILookup<string, ClosedType>? _bySupertype;
 
     public TypeTable(SourceProgram program)
@@ -216,6 +217,13 @@ internal sealed class TypeTable
         {
             ITypeParameterSymbol => bindings?.Find(symbol.Name) ?? GetDefinition(symbol),
             IErrorTypeSymbol { Name: "" or "?" or "var" } => null,
+
+            // The compiler rejects an attribute whose base class is missing.
+            IErrorTypeSymbol
+            {
+                CandidateReason: CandidateReason.NotAnAttributeType,
+                CandidateSymbols: [INamedTypeSymbol attribute]
+            } => Close(attribute, bindings),
             IArrayTypeSymbol array => Construct(GetDefinition(symbol), [CloseArgument(array.ElementType, bindings)]),
             INamedTypeSymbol { IsUnboundGenericType: true } => Close(symbol.OriginalDefinition, null),
             INamedTypeSymbol named => Construct(

@@ -137,18 +137,14 @@ internal sealed record Union(ValueList<Option> Options) : Value
         {
             foreach (var inner in value.GetOptions())
             {
-                Add(merged, inner with { Condition = inner.Condition.And(condition) });
+                var isFull = merged.Count >= InterpreterLimits.UnionSize && IsData(inner.Value);
+                Add(merged, isFull ? new(Unknown, Condition.True) : inner with { Condition = inner.Condition.And(condition) });
             }
-        }
-
-        if (merged.Count > InterpreterLimits.UnionSize)
-        {
-            Add(merged, new(Unknown, Condition.True));
         }
 
         if (merged.Contains(new(Unknown, Condition.True)))
         {
-            merged.RemoveAll(static option => option.Value is Constant or EnumMember or TextValue or Test);
+            merged.RemoveAll(static option => IsData(option.Value));
         }
 
         return merged switch
@@ -158,6 +154,9 @@ internal sealed record Union(ValueList<Option> Options) : Value
             _ => new Union(new ValueList<Option>(merged)),
         };
     }
+
+    /// <summary>Returns true for a value that adds nothing to an unknown one, because it leads to no code.</summary>
+    private static bool IsData(Value value) => value is Constant or EnumMember or TextValue or Test or TypeValue;
 
     private static void Add(List<Option> options, Option added)
     {

@@ -1,0 +1,84 @@
+namespace Spof.Code.Tests.Entries;
+
+/// <summary>The code that runs after a call has failed decides whether a route fails.</summary>
+public sealed class ExceptionFlowTests
+{
+    private const string Helpers = """
+        public record Outcome(bool IsSuccess, object? Value);
+        public static class Help
+        {
+            public static void Stop(Exception e) => throw new InvalidOperationException("No answer", e);
+            public static void Error(Exception e, string text) => Console.WriteLine(text + e);
+            public static async Task<Outcome> TryAsync(Func<Task> call) { try { await call(); return new(true, 1); } catch (Exception) { return new(false, null); } }
+            public static async Task<string?> OrNullAsync(Func<Task> call) { try { await call(); return "found"; } catch (Exception) { return null; } }
+            public static IEnumerable<int> Rows(Func<Task> call) { call().Wait(); yield return 1; }
+        }
+        """;
+
+    public static TheoryData<string, bool> Bodies { get; } =
+        new()
+        {
+            { "try { await CALL; } catch (Exception e) { Help.Error(e, \"Failed\"); } return 0;", false },
+            { "try { await CALL; } catch (OWN) { } return 0;", false },
+            { "try { await CALL; } catch (Exception e) when (e is OWN) { } return 0;", false },
+            { "try { await CALL; } catch (Exception e) when (e is not OWN) { } return 0;", true },
+            { "try { await CALL; } catch (DivideByZeroException) { } return 0;", true },
+            { "try { await CALL; } catch (PostgresException) { } return 0;", true },
+            { "try { await CALL; } catch (Exception e) { Help.Stop(e); } return 0;", true },
+            {
+                "var failed = false; try { await CALL; } catch { failed = true; } if (failed) throw new TimeoutException(); return 0;",
+                true
+            },
+            { "try { await CALL; } catch { } if (id < 0) throw new ArgumentException(); return 0;", false },
+            {
+                "try { try { await CALL; } catch (OWN e) { throw new FormatException(\"\", e); } } catch (FormatException) { } return 0;",
+                false
+            },
+            { "for (var i = 0; i < 3; i++) { try { await CALL; return 0; } catch { } } throw new TimeoutException();", true },
+            { "Task task; try { task = CALL; } catch { return 0; } await task; return 0;", true },
+            { "var task = CALL; try { await task; } catch { } return 0;", false },
+            { "IEnumerable<int> rows; try { rows = Help.Rows(() => CALL); } catch { return 0; } return rows.Count();", true },
+            { "return (await Help.TryAsync(() => CALL)).IsSuccess ? Results.Ok() : Results.Problem();", true },
+            { "return (await Help.TryAsync(() => CALL)).IsSuccess ? 1 : 0;", false },
+            { "return (await Help.OrNullAsync(() => CALL))!.Length;", true },
+            { "return await Help.OrNullAsync(() => CALL) ?? \"default\";", false },
+            { "try { await CALL; } catch { context.Response.StatusCode = 503; } return 0;", true },
+        };
+
+    [Theory]
+    [MemberData(nameof(Bodies))]
+    public async Task A_handler_is_a_fallback_only_if_the_route_then_succeeds(string body, bool fails)
+    {
+        var level = fails ? "" : " (Soft)";
+        var routes =
+            Map("ships", "ships.CountAsync()", "NpgsqlException") + Map("weather", "weather.NowAsync()", "HttpRequestException");
+
+        Assert.Equal(
+            $"GET /ships: Ships{level}\nGET /weather: Weather{level}\nstart-up:",
+            await Harbour.NeedsAsync("", routes, Helpers)
+        );
+
+        string Map(string path, string call, string exception) =>
+            $$"""
+                app.MapGet("/{{path}}", async Task<object> (NpgsqlDataSource ships, Weather weather, HttpContext context, int id) =>
+                {
+                    {{body.Replace("CALL", call, StringComparison.Ordinal).Replace("OWN", exception, StringComparison.Ordinal)}}
+                });
+                """;
+    }
+
+    [Theory]
+    [InlineData("if (id > 0) throw;", "Ships (Unknown)")]
+    [InlineData(
+        "if (!settings.GetValue<bool>(\"FailOpen\")) throw;",
+        "Ships if FailOpen is not true, Ships (Soft) if FailOpen is true"
+    )]
+    public async Task A_handler_that_rethrows_conditionally_depends_on_its_condition(string handler, string expected) =>
+        Assert.Equal(
+            $"GET /: {expected}\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                $$"""app.MapGet("/", async (NpgsqlDataSource ships, int id) => { try { await ships.CountAsync(); } catch { {{handler}} } });"""
+            )
+        );
+}
