@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Turns the outages of an entry point into its dependencies.</summary>

@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Evaluates the code that configures the host: <c>Main</c>, startup classes, and modules that a framework calls.</summary>

@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Resilience;
 /// </summary>
 internal static class DequeuedWork
 {
-    private static readonly string[] MessageHandlers = [.. PassingCalls.Consumers, "ICapSubscribe"];
+    private static readonly string[] MessageHandlers = [.. MessageConsumers.Interfaces, "ICapSubscribe"];
 
     /// <summary>True when the failure of the call ends the work in hand, and nothing shows whether that matters.</summary>
     public static bool IsSkipped(IOperation call, ICatchClauseOperation handler) =>

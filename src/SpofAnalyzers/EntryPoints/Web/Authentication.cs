@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Application code that authenticates a request: scheme handlers, validation events and claims transformations.</summary>

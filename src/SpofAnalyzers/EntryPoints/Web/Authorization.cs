@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>What runs for a request that has to be authorized: its authentication, and the handlers of its policies.</summary>

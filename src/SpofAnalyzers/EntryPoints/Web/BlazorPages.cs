@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Routable Blazor components. <c>GET</c> renders a page with its layouts and children; <c>POST</c> also runs its event handlers.</summary>

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using SpofAnalyzers.Flow;
 
 namespace SpofAnalyzers.EntryPoints;
 

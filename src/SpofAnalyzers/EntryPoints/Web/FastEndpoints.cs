@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Classes of the FastEndpoints library. Each handles the routes that its <c>Configure</c> method or its attributes name.</summary>

@@ -1,4 +1,3 @@
-using SpofAnalyzers.Flow;
 using SpofAnalyzers.Health;
 
 namespace SpofAnalyzers.EntryPoints;

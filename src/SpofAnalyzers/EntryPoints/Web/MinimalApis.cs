@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Routes that startup code maps one by one, forwarded routes, and the ends of the pipeline and of its branches.</summary>

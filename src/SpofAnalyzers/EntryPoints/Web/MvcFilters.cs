@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>The MVC filters around an action or a page handler: global ones, those of attributes, and the class itself.</summary>

@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Razor Pages with the handlers of their models: <c>GET /Cart</c>, <c>POST /Cart?handler=Remove</c>.</summary>

@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Renders Razor markup: views with their layouts, partial views, view components and Blazor components.</summary>

@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>The methods of gRPC services, SignalR hubs and Dapr actors.</summary>

@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>What runs before the handler of an entry point: middleware, endpoint filters, and filters of gRPC, hubs and consumers.</summary>

@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>What the startup code has configured in ASP.NET Core, for the classes that find routes.</summary>

@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Azure Functions, by the trigger on one of their parameters. Routes have the default prefix of <c>host.json</c>.</summary>

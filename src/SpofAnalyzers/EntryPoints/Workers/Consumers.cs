@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Consumers and jobs: those that library models describe, and those of a message bus that the application implements.</summary>

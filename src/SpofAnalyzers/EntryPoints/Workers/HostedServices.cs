@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Hosted services. The host awaits their <c>StartAsync</c>, so it belongs to the startup. What keeps running is background work.</summary>

@@ -1,5 +1,3 @@
-using SpofAnalyzers.Flow;
-
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>Jobs that code stores as an expression: <c>jobs.Enqueue&lt;Reminder&gt;(r =&gt; r.SendAsync(id))</c>. Each requires the store.</summary>

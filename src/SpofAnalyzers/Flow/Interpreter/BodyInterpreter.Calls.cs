@@ -1,5 +1,3 @@
-using Microsoft.CodeAnalysis.FlowAnalysis;
-
 namespace SpofAnalyzers.Flow;
 
 // Turns operations into calls.

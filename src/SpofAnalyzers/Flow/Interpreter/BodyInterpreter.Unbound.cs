@@ -1,5 +1,3 @@
-using Microsoft.CodeAnalysis.FlowAnalysis;
-
 namespace SpofAnalyzers.Flow;
 
 // Code that the compiler could not bind, because it is dynamic, a package is missing, or it has errors.

@@ -2,7 +2,6 @@ using SpofAnalyzers.Clients;
 using SpofAnalyzers.Connections;
 using SpofAnalyzers.EntryPoints;
 using SpofAnalyzers.Facts;
-using SpofAnalyzers.Flow;
 
 namespace SpofAnalyzers.Rules;
 

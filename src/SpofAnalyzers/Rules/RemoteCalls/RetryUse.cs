@@ -13,7 +13,7 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
     private static readonly string[] BackgroundInterfaces =
     [
         "IHostedService",
-        .. PassingCalls.Consumers,
+        .. MessageConsumers.Interfaces,
         "ICapSubscribe",
         "IJob",
         "IInvocable",

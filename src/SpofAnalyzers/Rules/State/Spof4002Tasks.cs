@@ -40,7 +40,7 @@ internal static class Spof4002Tasks
         }
 
         return operation.EnclosingSymbol()?.ContainingType is { } type
-            && (type.AllInterfaces.Any(i => PassingCalls.Consumers.Contains(i.Name)) || InheritsRequestType(type));
+            && (type.AllInterfaces.Any(i => MessageConsumers.Interfaces.Contains(i.Name)) || InheritsRequestType(type));
     }
 
     private static bool InheritsRequestType(INamedTypeSymbol type)

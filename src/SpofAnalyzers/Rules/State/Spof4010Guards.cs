@@ -7,7 +7,7 @@ internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
     private static readonly string[] Local = ["init", "dispos", "warn", "log", "metric", "ready", "warm", "cache"];
 
     public override IReadOnlyList<string> Bases =>
-        ["ControllerBase", "Hub", "PageModel", "BackgroundService", "IHostedService", "IJob", .. PassingCalls.Consumers];
+        ["ControllerBase", "Hub", "PageModel", "BackgroundService", "IHostedService", "IJob", .. MessageConsumers.Interfaces];
 
     public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
     {
