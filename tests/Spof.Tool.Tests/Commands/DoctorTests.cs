@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Spof.Tool.Tests.Samples;
 
 namespace Spof.Tool.Tests.Commands;
 
@@ -10,6 +11,17 @@ public sealed class DoctorTests : IDisposable
 
     private Task<(int Code, string Out, string Error)> DoctorAsync(params string[] args) =>
         Shop.RunAsync(["doctor", "--path", _shop.Folder, .. args]);
+
+    /// <summary>Copies the resilient shop, and makes one handler rethrow under a condition that the code does not decide.</summary>
+    private static SampleCopy CopyShopWithUndecidedHandler()
+    {
+        const string Log = "logger.LogWarning(e, ";
+        var copy = new SampleCopy("ResilientShop");
+        var file = Path.Combine(copy.Folder, "src", "Orders", "OrderAnnouncer.cs");
+        var rethrow = "if (order.Total > 100) throw;\n" + Log;
+        File.WriteAllText(file, File.ReadAllText(file).Replace(Log, rethrow, StringComparison.Ordinal));
+        return copy;
+    }
 
     [Fact]
     public async Task What_was_understood_is_told_part_by_part()
@@ -93,12 +105,13 @@ public sealed class DoctorTests : IDisposable
     [Fact]
     public async Task What_lowers_the_coverage_is_listed()
     {
-        var sample = Repository.Sample("ResilientShop");
+        using var copy = CopyShopWithUndecidedHandler();
+        var sample = copy.Folder;
         var (_, screen, _) = await Shop.RunAsync("scan", sample);
         var (_, text, _) = await Shop.RunAsync("doctor", "--path", sample);
 
         Assert.Contains("Details: spof doctor", screen, StringComparison.Ordinal);
-        Assert.Contains("- orders may need shop-queue: a handler passes", text, StringComparison.Ordinal);
+        Assert.Contains("- orders may need shop-queue: a handler catches", text, StringComparison.Ordinal);
 
         _shop.Write("stated.yml", "version: 1\nlinks:\n  - { from: \"code:Orders\", to: shop-queue, strength: hard }\n");
         Assert.DoesNotContain(
@@ -133,7 +146,8 @@ public sealed class DoctorTests : IDisposable
     [Fact]
     public async Task The_printed_YAML_names_the_service_of_a_route_and_resolves_its_dependency()
     {
-        string[] doctor = ["doctor", Repository.Sample("ResilientShop")];
+        using var copy = CopyShopWithUndecidedHandler();
+        string[] doctor = ["doctor", copy.Folder];
         var yaml = GetYaml((await Shop.RunAsync(doctor)).Out);
         Assert.Contains("strength: <hard|soft|none>", yaml, StringComparison.Ordinal);
         Assert.DoesNotContain("POST", yaml, StringComparison.Ordinal);

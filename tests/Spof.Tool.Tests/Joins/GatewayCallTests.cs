@@ -30,8 +30,8 @@ public sealed class GatewayCallTests
             .ScanAsync();
 
         Assert.Equal((required, possible), (GetNames(scan, Verdict.Certain), GetNames(scan, Verdict.Possible)));
-        Assert.Empty(
-            scan.System.Targets.SelectMany(t => t.Unreached).Where(id => id.EndsWith("tolls", StringComparison.Ordinal))
+        Assert.DoesNotContain(scan.System.Targets.SelectMany(t => t.Unreached), id =>
+            id.EndsWith("tolls", StringComparison.Ordinal)
         );
     }
 

@@ -133,7 +133,7 @@ public sealed class InstanceTests
     [Theory]
     [InlineData("Sessions", "memory", FindingLevel.Warning)]
     [InlineData("Sessions", "redis", null)]
-    [InlineData("Other", "memory", FindingLevel.Note)]
+    [InlineData("Other", "memory", FindingLevel.Warning)]
     public async Task The_deployment_chooses_the_branch_that_keeps_sessions(string variable, string value, FindingLevel? level)
     {
         var system = new SmallSystem()

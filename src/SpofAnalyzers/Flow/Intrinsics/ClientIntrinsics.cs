@@ -223,10 +223,17 @@ internal sealed class ClientIntrinsics : IIntrinsic
     private static Value? FindAddress(Call call, LibraryModels models)
     {
         var apis = call.Kind == CallKind.Construction ? models.ConstructorsOf(call.Name) : models.MethodsNamed(call.Name);
+        if (call.Method is { } method && Array.FindAll(apis, api => api.Means(method)) is [_, ..] bound)
+        {
+            apis = bound;
+        }
+
         if (Array.Exists(apis, api => api.IsNamed))
         {
             var isConnectionName = Array.Exists(apis, api => api.Address.Form == AddressKind.ConnectionName);
-            return isConnectionName && call[0].AsString is { } name ? new Setting("ConnectionStrings:" + name) : null;
+            return isConnectionName && call[0].AsString is { } name && IsName(name)
+                ? new Setting("ConnectionStrings:" + name)
+                : null;
         }
 
         var byName = apis.SelectMany(api => api.Address.Parameters)
@@ -235,8 +242,10 @@ internal sealed class ClientIntrinsics : IIntrinsic
         var address = call.IsBound ? byName.FirstOrDefault() : call[0];
 
         // A library can take the name of a connection string where it takes the string itself.
-        return address?.AsString is { } text && !text.Any(character => character is '=' or ':' or '.') ? null : address;
+        return address?.AsString is { } text && IsName(text) ? null : address;
     }
+
+    private static bool IsName(string text) => text.IndexOfAny(['=', ':', '.']) < 0;
 
     private static Value? EvaluateMember(Call call, Connection connection, CallScope scope)
     {

@@ -23,12 +23,19 @@ internal static class HttpClients
 
         var scheme = uri.IndexOf("://", StringComparison.Ordinal);
         var start = scheme < 0 ? 0 : uri.IndexOf('/', scheme + "://".Length);
+        if (scheme >= 0 && start >= 0 && PathText.HoldsSecretAddresses(GetHost(uri.Substring(0, start))))
+        {
+            return null;
+        }
+
         var path = start < 0 ? "" : uri.Substring(start).Split('?', '#')[0].Trim('/');
 
         // The Dapr sidecar is called at "v1.0/invoke/APP/method/PATH".
         path = path.Split(['/'], 5) is ["v1.0", "invoke", _, "method", var inner] ? inner : path;
         return path.Length == 0 ? null : RouteNames.Redact(verb.ToUpperInvariant() + " /" + path);
     }
+
+    private static string GetHost(string origin) => origin.Substring(origin.LastIndexOfAny(['/', '@']) + 1).Split(':')[0];
 
     /// <summary>Evaluates the calls that register or create an HTTP or gRPC client. Returns null for other calls.</summary>
     public static Value? Evaluate(Call call, CallScope scope) =>
