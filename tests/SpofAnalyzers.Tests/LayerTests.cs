@@ -17,7 +17,7 @@ public sealed partial class LayerTests
         "Connections",
         "Clients",
         "Health",
-        "Entries",
+        "EntryPoints",
         "Facts",
         "Rules",
     ];

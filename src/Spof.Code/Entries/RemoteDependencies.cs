@@ -1,4 +1,5 @@
 using Spof.Code.Mapping;
+using SpofAnalyzers.EntryPoints;
 using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Entries;
@@ -15,7 +16,7 @@ internal static class RemoteDependencies
             {
                 if (Kept(mapped.Dependency, reading) is { } dependency)
                 {
-                    yield return RemoteDependency.FromClient(dependency.Id, client, mapped.Calls) with
+                    yield return DeclaredDependencies.FromClient(dependency.Id, client, mapped.Calls) with
                     {
                         Addresses = AddressesOf(dependency),
                     };
@@ -30,7 +31,7 @@ internal static class RemoteDependencies
             {
                 if (Kept(mapped, reading) is { } dependency)
                 {
-                    yield return RemoteDependency.FromConnection(dependency.Id, connection) with
+                    yield return DeclaredDependencies.FromConnection(dependency.Id, connection) with
                     {
                         Addresses = AddressesOf(dependency),
                     };

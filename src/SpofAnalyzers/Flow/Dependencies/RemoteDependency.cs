@@ -1,6 +1,3 @@
-using SpofAnalyzers.Clients;
-using SpofAnalyzers.Connections;
-
 namespace SpofAnalyzers.Flow;
 
 /// <summary>A server that the program calls, as the facts describe it or as the value flow has refined it.</summary>
@@ -9,8 +6,6 @@ namespace SpofAnalyzers.Flow;
 /// <param name="CreatedAt">Where its client is created or registered.</param>
 internal sealed record RemoteDependency(string Id, Server Server, Location CreatedAt)
 {
-    private const string ContextOptions = "DbContextOptionsBuilder";
-
     /// <summary>The simple names of the types whose members call it.</summary>
     public IReadOnlyCollection<string> TypeNames { get; init; } = [];
 
@@ -45,38 +40,6 @@ internal sealed record RemoteDependency(string Id, Server Server, Location Creat
     public AddressFact? Address { get; init; }
 
     public bool IsBroker => Server.Kind == ServerKind.Broker;
-
-    /// <summary>Describes an HTTP or gRPC client with those of its calls that go to one address.</summary>
-    public static RemoteDependency FromClient(string id, ClientFact client, IReadOnlyList<CallSite> calls) =>
-        new(id, client.IsGrpc ? Server.Grpc : Server.Http, client.Registration ?? client.Location)
-        {
-            TypeNames = client.TypeNames,
-            Calls = [.. calls.Select(call => call.Location)],
-            HasLibraryTypes = client.Kind == ClientKind.Library,
-            Exceptions = calls.Any(call => call.Failure == Resilience.Failure.Wrapped) ? ["Refit.ApiRequestException"] : [],
-        };
-
-    /// <summary>Describes a connection to a database, cache or broker.</summary>
-    public static RemoteDependency FromConnection(string id, ConnectionFact connection)
-    {
-        var place = connection.Registration ?? connection.Location;
-        var token = place.SourceTree?.GetRoot().FindToken(place.SourceSpan.Start) ?? default;
-        var member = token.IsKind(SyntaxKind.NewKeyword) ? token.GetNextToken().ValueText : token.ValueText;
-        var isContext =
-            member.EndsWith("DbContext", StringComparison.Ordinal)
-            || connection
-                .Models.MethodsNamed(member)
-                .Any(api => api.Server == connection.Server && api.Receivers.Contains(ContextOptions));
-        return new(id, connection.Server, place)
-        {
-            TypeNames = isContext ? [connection.Name] : connection.Models.AskedThrough(connection.Server, member),
-            Library = connection.Library,
-            IsContext = isContext,
-            HasLibraryTypes = !isContext,
-            ConnectsLater = connection.Options.Contains(ClientOptions.ConnectsLater),
-            IsOfIntegration = connection.Options.Contains(ClientOptions.Aspire),
-        };
-    }
 
     public bool Equals(RemoteDependency? other) => other?.Id == Id;
 

@@ -350,19 +350,21 @@ internal sealed class ExceptionFlow(CallGraph graph)
         static Value AsMarker(Value value) => value as Marker ?? Outage.Handled;
     }
 
-    /// <summary>Returns the effect on a call that certainly reaches a dependency; null if the call succeeds.</summary>
-    private Value? FindEffect(List<CallEdge> edges, RemoteDependency? dependency) =>
-        edges
+    /// <summary>Returns the effect of a dependency on a call; <see cref="PossibleFailure"/> if that is unknown, and null if it has none.</summary>
+    private Value? FindEffect(List<CallEdge> edges, RemoteDependency? dependency)
+    {
+        var outages = edges
             .SelectMany(GetOutagesAt)
-            .Where(found =>
-                dependency is not null
-                && dependency.Equals(found.Outage.Dependency)
-                && found is { Outage.Limit: Need.Hard, Details.Condition.IsTrue: true }
-            )
+            .Where(found => dependency is not null && dependency.Equals(found.Outage.Dependency))
+            .ToList();
+        var certain = outages
+            .Where(found => found is { Outage: { Limit: Need.Hard, Effect: not Marker }, Details.Condition.IsTrue: true })
             .Select(found => found.Outage.Effect)
-            .Where(effect => effect is not Marker)
             .OrderByDescending(ResultIntrinsics.IsError)
             .FirstOrDefault();
+        var mayFail = outages.Exists(found => found.Outage is { Limit: Need.Unknown, IsFailure: true });
+        return certain ?? (mayFail ? new PossibleFailure() : null);
+    }
 }
 
 /// <summary>How a body ends after one of its calls has failed.</summary>

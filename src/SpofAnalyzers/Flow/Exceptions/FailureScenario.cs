@@ -2,6 +2,9 @@ using Microsoft.CodeAnalysis.FlowAnalysis;
 
 namespace SpofAnalyzers.Flow;
 
+/// <summary>The effect on a call of which it is unknown whether the unavailable dependency makes it fail.</summary>
+internal sealed record PossibleFailure : Value;
+
 /// <summary>The input and output of a failure pass: one call of a body fails, and later calls of the same dependency fail too.</summary>
 /// <param name="start">The call that fails first.</param>
 /// <param name="effect">What it does: it throws a <see cref="Thrown"/> value, or it returns another value.</param>

@@ -198,6 +198,13 @@ internal sealed partial class BodyInterpreter
             effect = _scenario.Effect;
         }
 
+        if (effect is PossibleFailure)
+        {
+            // Outside a handler, the call reports its own uncertain outage.
+            _scenario.UnknownReason ??= IsHandlingOutage(_state, _block) ? "its fallback can call it again" : null;
+            return result;
+        }
+
         if (effect is Thrown thrown)
         {
             _thrown = thrown;

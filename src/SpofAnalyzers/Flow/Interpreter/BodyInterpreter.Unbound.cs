@@ -23,6 +23,9 @@ internal sealed partial class BodyInterpreter
     private static bool IsInvoked(SyntaxNode syntax) =>
         syntax.Parent is InvocationExpressionSyntax call && call.Expression == syntax;
 
+    private static bool IsPassedOrAssigned(SyntaxNode syntax) =>
+        syntax.Parent is ArgumentSyntax || (syntax.Parent is AssignmentExpressionSyntax assignment && assignment.Right == syntax);
+
     private Value EvaluateUnbound(IOperation operation)
     {
         var syntax = operation.Syntax;
@@ -58,7 +61,7 @@ internal sealed partial class BodyInterpreter
             return CreateCollection(operation, operation.ChildOperations);
         }
 
-        if (syntax.Parent is ArgumentSyntax && GetMemberName(syntax) is not null && GetCandidates(syntax) is [var method, ..])
+        if (IsPassedOrAssigned(syntax) && GetMemberName(syntax) is not null && GetCandidates(syntax) is [var method, ..])
         {
             return CreateDelegate(operation, method, method.IsStatic ? null : operation.ChildOperations.FirstOrDefault());
         }
@@ -160,7 +163,7 @@ internal sealed partial class BodyInterpreter
             Receiver = isOnThis ? _context.This : receiver,
             ReceiverType = isOnThis
                 ? Close(_body.Method?.ContainingType)
-                : GetWrittenType(receiverSyntax) ?? GetReceiverType(target),
+                : GetWrittenType(receiverSyntax) ?? GetReceiverType(target) ?? (receiver as Instance)?.Type,
             IsVirtual = receiverSyntax is not BaseExpressionSyntax,
             TypeArguments = CloseAll(GetWrittenTypeArguments(name)),
             Arguments = EvaluateUnboundArguments(operation, invocation.ArgumentList),

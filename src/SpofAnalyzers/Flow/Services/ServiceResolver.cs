@@ -71,6 +71,11 @@ internal sealed class ServiceResolver(CallGraph graph)
         GetOrCreate((type, key, isOptional), scope, inner =>
         {
             var registrations = FindRegistrations(type, key, prefersClosed: true);
+            if (IsRegisteredByLibrary(type))
+            {
+                registrations.RemoveAll(registration => registration.Kind == RegistrationKind.TryAdd);
+            }
+
             var value =
                 registrations.Count == 0 ? ResolveUnregistered(type, key, inner) : Select(type, registrations, isOptional, inner);
 
@@ -164,6 +169,10 @@ internal sealed class ServiceResolver(CallGraph graph)
                     _ => false,
                 }
             );
+
+    /// <summary>Returns true for a service that its library registers. That registration replaces a default of the source.</summary>
+    private bool IsRegisteredByLibrary(ClosedType type) =>
+        !type.IsSource && graph.Dependencies.Models.Mediators.Any(mediator => mediator.Dispatchers.Any(type.HasName));
 
     private Value GetArgument(IParameterSymbol parameter, ClosedType? type, List<Value> given, CallScope scope)
     {

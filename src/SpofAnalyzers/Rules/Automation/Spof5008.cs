@@ -40,7 +40,7 @@ internal sealed class Spof5008() : FactRule(Rule)
     private IEnumerable<RuleFinding> NotesAt(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
         from fact in context.GetOrCreate(c => EntriesByPlace(c, cancellationToken))[node]
         let needs = fact
-            .Dependencies.GroupBy(WordsOf, n => $"'{n.Dependency.Id}'")
+            .Dependencies.GroupBy(WordsOf, n => $"'{(n.Dependency.Template ?? n.Dependency).Id}'")
             .Select(g => g.Key + " " + MessageText.ListNames(g.Distinct()))
         select Finding(
             NameOf(node),
@@ -55,12 +55,12 @@ internal sealed class Spof5008() : FactRule(Rule)
         var (clients, _) = HttpFacts.Extract(context, trees, cancellationToken);
         RemoteDependency[] dependencies =
         [
-            .. clients.Facts.Where(c => !c.IsDevelopmentOnly).Select(c => RemoteDependency.FromClient(c.Name, c, c.Calls)),
+            .. clients.Facts.Where(c => !c.IsDevelopmentOnly).Select(c => DeclaredDependencies.FromClient(c.Name, c, c.Calls)),
             .. ConnectionFacts
                 .Extract(context, trees, cancellationToken)
                 .Facts.Where(c => !c.IsDevelopmentOnly)
                 .Select(c =>
-                    RemoteDependency.FromConnection(c.Address.Key ?? c.Name, c) with
+                    DeclaredDependencies.FromConnection(c.Address.Key ?? c.Name, c) with
                     {
                         Addresses = c.Address.Key is { } key ? [key] : [],
                     }
