@@ -32,6 +32,9 @@ internal sealed record ServiceDescription(ClosedType Service, Call Call) : Value
 
     public bool IsSingleton { get; init; }
 
+    /// <summary>Constructor arguments that the registration supplies. All services of one Autofac component share the list.</summary>
+    public List<Value> Arguments { get; } = [];
+
     /// <summary>The calls that configure the <c>HttpClient</c> of a typed client; null for other services.</summary>
     public IReadOnlyList<Call>? HttpRegistrations { get; init; }
 

@@ -201,6 +201,11 @@ internal sealed class ServiceIntrinsics : IIntrinsic
     {
         if (call.Receiver is ServiceDescription component)
         {
+            if (call is { Name: "WithParameter", Arguments: [_, var argument] })
+            {
+                component.Arguments.Add(argument.Value);
+            }
+
             var exposed = call.Name switch
             {
                 "As" => call.GetNamedTypes()

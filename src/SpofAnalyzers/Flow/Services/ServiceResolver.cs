@@ -356,7 +356,7 @@ internal sealed class ServiceResolver(CallGraph graph)
         type = registration.IsOpenGeneric ? graph.Types.CloseAs(type, service) ?? type : type;
         if (registration.HttpRegistrations is not { } http)
         {
-            return Construct(type, decorated is null ? [] : [decorated], scope);
+            return Construct(type, decorated is null ? registration.Arguments : [decorated], scope);
         }
 
         // Refit and gRPC generate the class, so the service itself is the client.
@@ -423,6 +423,7 @@ internal sealed class ServiceResolver(CallGraph graph)
             !type.IsSystem
             && !type.IsInNamespace("Microsoft")
             && !type.IsParameter
+            && !IsRegisteredByLibrary(type)
             && graph.Types.GetClassesBelow(type.Name).Any()
         );
 
