@@ -130,6 +130,7 @@ internal sealed class HealthEndpoints(WebApplicationModel web)
         {
             Members = { ["Name"] = name, ["Tags"] = isKnown ? Instance.CreateSequence(GetElements(tags)) : Value.Unknown },
             IsExact = true,
+            IsPinned = true,
         };
     }
 

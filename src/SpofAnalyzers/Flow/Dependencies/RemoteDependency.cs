@@ -41,6 +41,10 @@ internal sealed record RemoteDependency(string Id, Server Server, Location Creat
 
     public bool IsBroker => Server.Kind == ServerKind.Broker;
 
+    /// <summary>Returns true if both fail together, because they are the same or have the same address.</summary>
+    public bool IsSameServerAs(RemoteDependency? other) =>
+        Equals(other) || (other?.Server == Server && Addresses.Count > 0 && Addresses.SequenceEqual(other.Addresses));
+
     public bool Equals(RemoteDependency? other) => other?.Id == Id;
 
     public override int GetHashCode() => Id.GetHashCode();

@@ -355,7 +355,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
     {
         var outages = edges
             .SelectMany(GetOutagesAt)
-            .Where(found => dependency is not null && dependency.Equals(found.Outage.Dependency))
+            .Where(found => dependency?.IsSameServerAs(found.Outage.Dependency) == true)
             .ToList();
         var certain = outages
             .Where(found => found is { Outage: { Limit: Need.Hard, Effect: not Marker }, Details.Condition.IsTrue: true })

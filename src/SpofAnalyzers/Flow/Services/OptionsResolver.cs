@@ -69,7 +69,8 @@ internal sealed class OptionsResolver(CallGraph graph)
         // Code that was not evaluated can configure the class, so its defaults prove nothing.
         var steps = _steps.FindAll(step => step.Type == type && step.Name == name);
         _options[(type, name)] = Value.Unknown;
-        if (steps.Count == 0)
+        var setups = graph.Types.GetHandlers("IConfigureOptions", type).Where(_ => name.Length == 0).ToList();
+        if (steps.Count == 0 && setups.Count == 0)
         {
             return Value.Unknown;
         }
@@ -77,12 +78,25 @@ internal sealed class OptionsResolver(CallGraph graph)
         var scope = graph.CreateScope(location) with { StartupCondition = Condition.True };
         var options = (Instance)graph.Dispatcher.Construct(new(CallKind.Construction, type.Name, location), type, scope);
         options.IsPinned = true;
-        foreach (var (_, _, call) in steps.OrderBy(step => step.Call.Name == "PostConfigure"))
+        var isPostConfigure = steps.ToLookup(step => step.Call.Name == "PostConfigure", step => step.Call);
+        ApplyAll(isPostConfigure[false], options, scope);
+        foreach (var setup in setups)
+        {
+            scope.CallByName(graph.Services.Activate(setup, scope), "Configure", (parameter, _) =>
+                parameter.Type.SpecialType == SpecialType.System_String ? new Constant(name) : options
+            );
+        }
+
+        ApplyAll(isPostConfigure[true], options, scope);
+        return _options[(type, name)] = options;
+    }
+
+    private static void ApplyAll(IEnumerable<Call> calls, Instance options, CallScope scope)
+    {
+        foreach (var call in calls)
         {
             Apply(call, options, scope with { StartupCondition = call.Condition });
         }
-
-        return _options[(type, name)] = options;
     }
 
     private static void Apply(Call call, Instance options, CallScope scope)
