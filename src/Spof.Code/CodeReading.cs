@@ -330,6 +330,7 @@ internal sealed class CodeReading
                 .Dependencies.RemoveAll(d => reading.Work.SupersededDependencies.Contains(d.Id))
                 .AddRange(reading.Work.Dependencies),
             SupersededDependencies = reading.Work.SupersededDependencies,
+            ConditionalDependencies = reading.Work.ConditionalDependencies,
             State = reading.State,
             Entries = reading.Work.Entries,
             Messages = reading.Work.Messages,

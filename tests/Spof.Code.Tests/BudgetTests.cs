@@ -57,11 +57,15 @@ public sealed class BudgetTests
         using var repository = new Repository().With("A/A.csproj", Web).With("A/Program.cs", Start + tree);
         var cache = Directory.CreateTempSubdirectory("spof-test-");
 
-        var model = await repository.ReadAsync(cache: cache.FullName, budget: new(0.0002), cancellationToken: Cancellation);
+        var model = await repository.ReadAsync(
+            cache: cache.FullName,
+            budget: new(0.0002, new FakeProcess()),
+            cancellationToken: Cancellation
+        );
 
         var entries = cache.GetFiles("*.json", SearchOption.AllDirectories);
         cache.Delete(recursive: true);
-        Assert.Contains(model.Gaps, gap => gap.IsOverLimit);
+        Assert.Contains(model.Gaps, gap => gap.Reason.Contains("call graph steps", StringComparison.Ordinal));
         Assert.Empty(entries);
     }
 

@@ -49,6 +49,7 @@ internal static class ProgramEntries
             [
                 .. superseded.Except(used).Select(dependency => dependency.Id).Order(StringComparer.Ordinal),
             ],
+            ConditionalDependencies = [.. FindConditional(table.Declared.Except(used), graph)],
             Entries =
             [
                 .. results
@@ -72,6 +73,15 @@ internal static class ProgramEntries
             .Aggregate(default(SettingCondition), (rest, term) =>
                 new(term.Variable.Key, [.. term.Values], term.IsOneOf) { And = rest }
             );
+
+    private static IEnumerable<ConditionalDependency> FindConditional(
+        IEnumerable<RemoteDependency> dependencies,
+        CallGraph graph
+    ) =>
+        from dependency in dependencies
+        let settings = graph.Dependencies.GetRegistrationCondition(dependency).Assume(graph.HostCondition).GetPossibleSettings()
+        where !settings.IsTrue && !settings.IsFalse
+        select new ConditionalDependency(dependency.Id, [.. settings.GetConjunctions().Select(Map).OfType<SettingCondition>()]);
 
     private static CodeDependency Map(RemoteDependency dependency, Dictionary<string, CodeDependency> templates, string idPrefix)
     {

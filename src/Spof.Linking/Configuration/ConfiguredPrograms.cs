@@ -8,10 +8,13 @@ public static class ConfiguredPrograms
     internal static CodeProject Decide(CodeProject program, EffectiveConfiguration configuration) =>
         program with
         {
+            SupersededDependencies = program.SupersededDependencies.AddRange(
+                program.ConditionalDependencies.Where(d => !MayHold(d.When, configuration)).Select(d => d.Id)
+            ),
             Entries =
             [
                 .. program
-                    .Entries.Where(e => e.When.IsEmpty || e.When.Any(when => FindObstacle(when, configuration) is not (_, false)))
+                    .Entries.Where(e => e.When.IsEmpty || MayHold(e.When, configuration))
                     .Select(e =>
                         e.Needs.All(n => n.When is null)
                             ? e
@@ -40,18 +43,22 @@ public static class ConfiguredPrograms
             .. from project in projects
             let parts = closure.WithReferences(project).ToArray()
             let configuration = new EffectiveConfiguration(parts.Reverse().SelectMany(r => r.Configuration), null, environment)
-            select Decide(project, configuration) with
+            let decided = Decide(project, configuration)
+            select decided with
             {
                 Dependencies =
                 [
                     .. parts
                         .SelectMany(p => p.Dependencies)
-                        .Where(d => !project.SupersededDependencies.Contains(d.Id))
+                        .Where(d => !decided.SupersededDependencies.Contains(d.Id))
                         .Select(d => d with { Address = configuration.Choose(d.Address) }),
                 ],
             },
         ];
     }
+
+    private static bool MayHold(ImmutableArray<SettingCondition> alternatives, EffectiveConfiguration configuration) =>
+        alternatives.Any(when => FindObstacle(when, configuration) is not (_, false));
 
     private static EntryNeed Decide(EntryNeed need, EffectiveConfiguration configuration)
     {

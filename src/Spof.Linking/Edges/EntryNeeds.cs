@@ -25,22 +25,21 @@ internal sealed class EntryNeeds
 
         var needs = _needs[dependency.Id].ToArray();
         var work = needs.Where(n => n.Entry.Kind != EntryKind.Startup && n.Need.Level > NeedLevel.Start).ToArray();
+        var failsStart = Array.Exists(needs, n => n is { Entry.Kind: EntryKind.Startup, Need.Level: NeedLevel.Hard });
+        if (failsStart && dependency.Strength != Strength.Soft)
+        {
+            dependency = dependency with { Phase = dependency.Phase | Phase.Startup };
+        }
+
         if (work.Length == 0)
         {
-            if (needs.Length > 0 && DaprEdges.IsCall(dependency) && Array.Exists(_entries, e => e.Kind != EntryKind.Startup))
+            var isOnlyCalledAtStart = DaprEdges.IsCall(dependency) ? needs.Length > 0 : failsStart && IsCalled(dependency);
+            if (isOnlyCalledAtStart && Array.Exists(_entries, e => e.Kind != EntryKind.Startup))
             {
                 return dependency with { Phase = Phase.Startup };
             }
 
-            // A store may be asked by a library alone: for sessions, for identities, between the instances.
-            return !IsCalled(dependency) || needs.Length > 0 || dependency.Strength == Strength.Unknown ? dependency
-                : _entries.SelectMany(e => e.Unknowns).FirstOrDefault() is { } open
-                    ? dependency with
-                    {
-                        Strength = Strength.Unknown,
-                        Unknowns = [open with { What = Unknown.Strength }],
-                    }
-                : dependency with { Strength = Strength.Soft };
+            return needs.Length > 0 || MayBeCalledByLibrary(dependency) ? dependency : MarkAsUncalled(dependency);
         }
 
         var (_, strongest) = work.MaxBy(n => n.Need.Level);
@@ -63,6 +62,22 @@ internal sealed class EntryNeeds
             NeedLevel.Unknown => Strength.Unknown,
             _ => Strength.Soft,
         };
+
+    /// <summary>A library can use a store for sessions or identities, and an HTTP client of which the source shows no call.</summary>
+    private static bool MayBeCalledByLibrary(CodeDependency dependency) =>
+        !IsCalled(dependency) || (dependency.Strength == Strength.Unknown && dependency.Technology != Technology.Grpc);
+
+    private CodeDependency MarkAsUncalled(CodeDependency dependency) =>
+        _entries.SelectMany(e => e.Unknowns).FirstOrDefault() is { } unresolved
+            ? dependency with
+            {
+                Strength = Strength.Unknown,
+                Unknowns = [unresolved with { What = Unknown.Strength }],
+            }
+            : dependency with
+            {
+                Strength = Strength.Soft,
+            };
 
     /// <summary>True for what only calls in the code ask, so that nobody asks it where no entry leads to one.</summary>
     private static bool IsCalled(CodeDependency dependency) =>

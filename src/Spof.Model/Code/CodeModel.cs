@@ -78,6 +78,9 @@ public sealed record CodeProject
     /// </summary>
     public ImmutableArray<string> SupersededDependencies { get; init; } = [];
 
+    /// <summary>The dependencies that no entry calls and that the program registers only under some settings.</summary>
+    public ImmutableArray<ConditionalDependency> ConditionalDependencies { get; init; } = [];
+
     public ImmutableArray<StateHolder> State { get; init; } = [];
 
     /// <summary>

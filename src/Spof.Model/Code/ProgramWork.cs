@@ -18,5 +18,8 @@ public sealed record ProgramWork
     /// <inheritdoc cref="CodeProject.SupersededDependencies"/>
     public ImmutableArray<string> SupersededDependencies { get; init; } = [];
 
+    /// <inheritdoc cref="CodeProject.ConditionalDependencies"/>
+    public ImmutableArray<ConditionalDependency> ConditionalDependencies { get; init; } = [];
+
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 }

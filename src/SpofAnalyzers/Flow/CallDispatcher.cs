@@ -226,9 +226,11 @@ internal sealed class CallDispatcher(CallGraph graph)
     {
         if (call.Method is { } method)
         {
-            var target = call.IsVirtual
-                ? graph.Members.FindTarget(type, method, call.DeclaringType)
-                : graph.Members.FindOwner(type, method);
+            // A generated class, such as that of Refit, inherits the default methods of its interface.
+            var target =
+                call.IsVirtual && !(type.IsInterface && !method.IsAbstract)
+                    ? graph.Members.FindTarget(type, method, call.DeclaringType)
+                    : graph.Members.FindOwner(type, method);
             return target is null ? [] : [target];
         }
 

@@ -82,6 +82,24 @@ public sealed class IndirectionTests
         );
 
     [Fact]
+    public async Task A_default_method_of_a_Refit_interface_runs_in_the_process() =>
+        Assert.Equal(
+            "GET /: berths (Soft)\nstart-up:",
+            await Harbour.NeedsAsync(
+                """services.AddRefitClient<IBerths>().ConfigureHttpClient(c => c.BaseAddress = new Uri("http://berths"));""",
+                """app.MapGet("/", (IBerths berths) => berths.CountOrZeroAsync());""",
+                """
+                public interface IBerths
+                {
+                    [Get("/count")] Task<int> CountAsync();
+                    async Task<int> CountOrZeroAsync() { try { return await CountAsync(); } catch { return 0; } }
+                }
+                """,
+                ("Usings.cs", "global using Refit;")
+            )
+        );
+
+    [Fact]
     public async Task A_health_endpoint_selects_its_check_among_many()
     {
         var others = Enumerable.Range(0, 12).Select(index => $$""".AddCheck<Probe>("n{{index}}", tags: ["t{{index}}"])""");

@@ -105,6 +105,18 @@ internal sealed class DependencyTable
             "the messages may come from any of several brokers"
         );
 
+    /// <summary>Returns the condition under which a dependency is registered; true if no registration of it was evaluated.</summary>
+    public Condition GetRegistrationCondition(RemoteDependency dependency)
+    {
+        var creations = _created
+            .Where(created => created.Candidates.Contains(dependency))
+            .Select(created => created.Creation!)
+            .ToList();
+        return creations.Count > 0 && creations.TrueForAll(ClientIntrinsics.IsRegistration)
+            ? creations.Aggregate(Condition.False, (any, creation) => any.Or(creation.Condition))
+            : Condition.True;
+    }
+
     /// <summary>Returns the dependencies of a connection.</summary>
     public IReadOnlyList<Target> GetTargets(Connection connection) =>
         _targets.GetOrAdd(connection, _ =>
