@@ -52,14 +52,14 @@ public sealed class BudgetTests
     [Fact]
     public async Task A_result_that_was_cut_short_is_not_cached()
     {
-        var chain = string.Concat(Enumerable.Range(0, 200).Select(index => $"static int M{index}() => M{index + 1}();"));
-        var tree = $"static class Tree {{ public static int Count<T>(int n) => M0(); {chain} static int M200() => 0; }}";
+        var chain = string.Concat(Enumerable.Range(0, 3000).Select(index => $"static int M{index}() => M{index + 1}();"));
+        var tree = $"static class Tree {{ public static int Count<T>(int n) => M0(); {chain} static int M3000() => 0; }}";
         using var repository = new Repository().With("A/A.csproj", Web).With("A/Program.cs", Start + tree);
         var cache = Directory.CreateTempSubdirectory("spof-test-");
 
         var model = await repository.ReadAsync(
             cache: cache.FullName,
-            budget: new(0.0002, new FakeProcess()),
+            budget: new(0.005, new FakeProcess()),
             cancellationToken: Cancellation
         );
 

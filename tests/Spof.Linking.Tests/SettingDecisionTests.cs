@@ -11,7 +11,7 @@ public sealed class SettingDecisionTests
     [InlineData("false", "True", Strength.Hard)]
     [InlineData("true", "false", Strength.Soft)]
     [InlineData("true", null, Strength.Hard)]
-    [InlineData(null, null, Strength.Unknown)]
+    [InlineData(null, null, Strength.Soft)]
     public void A_variable_of_the_container_decides_before_a_file(string? inFile, string? variable, Strength expected) =>
         Assert.Equal(expected, NeedWith("Mail:Send", ["true"], inFile, variable).Strength);
 
@@ -22,10 +22,10 @@ public sealed class SettingDecisionTests
         Assert.Equal(expected, NeedWith("ConnectionStrings:Ships", [""], value, null, isOneOf: false).Strength);
 
     [Fact]
-    public void What_nobody_sets_is_named() =>
+    public void A_connection_string_that_a_secret_store_may_set_is_unknown() =>
         Assert.Contains(
-            "'Mail:Send'",
-            Assert.Single(NeedWith("Mail:Send", ["true"], null, null).Unknowns).Reason,
+            "'ConnectionStrings:Ships'",
+            Assert.Single(NeedWith("ConnectionStrings:Ships", [""], null, null, isOneOf: false).Unknowns).Reason,
             StringComparison.Ordinal
         );
 

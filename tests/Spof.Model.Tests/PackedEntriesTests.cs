@@ -29,7 +29,7 @@ public sealed class PackedEntriesTests
         [Mapping, Call]
     )
     {
-        When = new("Sizes:Store", ["sql", ""], IsOneOf: true),
+        When = new("Sizes:Store", ["sql", ""], IsOneOf: true) { And = new("Sizes:Cached", ["true"], IsOneOf: false) },
         Route = "GET /sizes",
         IsOfIntegration = true,
     };
@@ -40,7 +40,10 @@ public sealed class PackedEntriesTests
         [Need],
         Mapping,
         [new("needs", "it was not found", Call.At)]
-    );
+    )
+    {
+        When = [new("Sizes:Enabled", ["true"], IsOneOf: true)],
+    };
 
     private static ImmutableArray<ProgramEntry> Kept(params ImmutableArray<ProgramEntry> entries) =>
         CodeModelJson.Read<ProgramWork>(new MemoryStream(CodeModelJson.ToBytes(new ProgramWork { Entries = entries }))).Entries;
