@@ -135,14 +135,7 @@ internal static class Handlers
     /// <summary>The serializer runs a query that a handler returns.</summary>
     private static void EnumerateResult(Value result, CallScope scope) => scope.ForEach(result, static (option, inner) =>
         {
-            if (
-                option is Instance { Connection: { } connection, Type: { } type }
-                && type.Supertypes.Any(s => s.Name is "IEnumerable" or "IAsyncEnumerable")
-            )
-            {
-                inner.AddRemoteCall(new(connection, inner.Location));
-            }
-
+            Serialization.RunQueries(option, inner);
             inner.Node.Result = inner.Node.Result.IsUnknown ? option : inner.Node.Result;
 
             return option;

@@ -26,6 +26,11 @@ internal sealed class LibraryModels
         _properties = IndexByName(apis.Where(api => api.Form == ApiForm.Set));
         ConnectingMethods = [.. clients.Where(api => api.Form != ApiForm.New).Select(api => api.Name)];
         ConnectingTypes = [.. clients.Where(api => api.Form == ApiForm.New).Select(api => api.Name)];
+        ContextProviders = [.. clients.Where(api => api.Receivers.Contains("DbContextOptionsBuilder")).Select(api => api.Name)];
+        DatabaseClients =
+        [
+            .. clients.Where(api => api is { Form: ApiForm.New, Server.Kind: ServerKind.Database }).Select(api => api.Name),
+        ];
         AddressProperties = [.. clients.Where(api => api.Form == ApiForm.New).SelectMany(api => api.Address.Properties)];
         Enriching = IndexEnrichMethods(clients);
         IntegrationHealthChecks =
@@ -84,6 +89,12 @@ internal sealed class LibraryModels
 
     /// <summary>Simple names of the types whose constructors create a connection.</summary>
     public HashSet<string> ConnectingTypes { get; }
+
+    /// <summary>The methods that connect an Entity Framework Core context to a database server.</summary>
+    public HashSet<string> ContextProviders { get; }
+
+    /// <summary>The simple names of the types whose constructors take the address of a database server.</summary>
+    public HashSet<string> DatabaseClients { get; }
 
     /// <summary>Names of the properties that hold the address of a constructed client.</summary>
     public HashSet<string> AddressProperties { get; }

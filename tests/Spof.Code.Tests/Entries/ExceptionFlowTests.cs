@@ -20,6 +20,10 @@ public sealed class ExceptionFlowTests
         {
             { "try { await CALL; } catch (Exception e) { Help.Error(e, \"Failed\"); } return 0;", false },
             { "try { await CALL; } catch (OWN) { } return 0;", false },
+            { "try { CALL.Wait(); } catch (OWN) { } return 0;", true },
+            { "try { return CALL.Result!; } catch (AggregateException) { return 0; }", false },
+            { "try { CALL.GetAwaiter().GetResult(); } catch (OWN) { } return 0;", false },
+            { "try { await CALL; } catch { return new ObjectResult(new ProblemDetails { Status = 503 }); } return 0;", true },
             { "try { await CALL; } catch (Exception e) when (e is OWN) { } return 0;", false },
             { "try { await CALL; } catch (Exception e) when (e is not OWN) { } return 0;", true },
             { "try { await CALL; } catch (DivideByZeroException) { } return 0;", true },

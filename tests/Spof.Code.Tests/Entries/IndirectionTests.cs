@@ -99,6 +99,62 @@ public sealed class IndirectionTests
             )
         );
 
+    [Theory]
+    [InlineData("", " (Soft)")]
+    [InlineData("when (e.StatusCode == StatusCode.Unavailable)", " (Unknown)")]
+    public async Task A_filter_for_one_gRPC_status_covers_only_some_outages(string filter, string level) =>
+        Assert.Equal(
+            $"GET /: berths{level}\nstart-up:",
+            await Harbour.NeedsAsync(
+                """services.AddGrpcClient<Berths.BerthsClient>(o => o.Address = new Uri("http://berths"));""",
+                $$"""app.MapGet("/", async (Berths.BerthsClient berths) => { try { await berths.CountAsync(new()); } catch (RpcException e) {{filter}} { } });""",
+                "",
+                ("Usings.cs", "global using Grpc.Core;")
+            )
+        );
+
+    [Theory]
+    [InlineData("Results.Ok(new { Data = db.Crates.Where(crate => crate.Id > 0) })", " Cargo")]
+    [InlineData("new Page(db.Crates.Skip(1))", " Cargo")]
+    [InlineData("new Page(db.Crates.Skip(1)).GetHashCode()", "")]
+    public async Task The_serializer_runs_a_query_inside_the_response(string response, string expected) =>
+        Assert.Equal(
+            $"GET /:{expected}\nstart-up:",
+            await Harbour.NeedsAsync(
+                """services.AddDbContext<Hold>(o => o.UseNpgsql(settings.GetConnectionString("Cargo")));""",
+                $"""app.MapGet("/", (Hold db) => {response});""",
+                """
+                public record Crate(int Id);
+                public record Page(IEnumerable<Crate> Items);
+                public class Hold(DbContextOptions<Hold> options) : DbContext(options) { public DbSet<Crate> Crates => Set<Crate>(); }
+                """
+            )
+        );
+
+    [Theory]
+    [InlineData("await Ledger.BookAsync()", 1)]
+    [InlineData("await new LedgerClient().BookAsync()", 1)]
+    [InlineData("await Task.FromResult(Ledger.Format())", 0)]
+    public async Task An_awaited_call_into_a_missing_package_is_unknown(string call, int expected)
+    {
+        var project = await Harbour.ReadAsync("", $"""app.MapGet("/", async () => {call});""", "");
+
+        Assert.Equal(expected, project.Entries.Sum(entry => entry.Unknowns.Length));
+    }
+
+    [Theory]
+    [InlineData("Store", "s3", "Ships if Store is s3")]
+    [InlineData("Admin:Code", "harbour77", "Ships")]
+    [InlineData("Admin:Password", "harbour", "Ships")]
+    public async Task A_condition_keeps_no_literal_that_may_be_a_secret(string key, string literal, string expected) =>
+        Assert.Equal(
+            $"GET /: {expected}\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                $$"""app.MapGet("/", async (NpgsqlDataSource ships) => { if (settings["{{key}}"] == "{{literal}}") await ships.CountAsync(); });"""
+            )
+        );
+
     [Fact]
     public async Task A_health_endpoint_selects_its_check_among_many()
     {

@@ -77,8 +77,11 @@ internal static class ExceptionTypes
             _ => new ErrorValue(thrown.IsCausedByOutage),
         };
 
-    /// <summary>Returns whether an error code is the one that a client reports for an unavailable server.</summary>
-    public static bool DescribesOutage(Value code) => code is EnumMember { Name: "Unavailable" };
+    /// <summary>
+    /// Returns false for an error code that no outage causes, and null for the others. A gRPC client reports <c>Unavailable</c>
+    /// if the service is gone, but <c>Unknown</c> if the service has lost its own database, so one code covers only some outages.
+    /// </summary>
+    public static bool? DescribesOutage(Value code) => code is EnumMember { Name: "Unavailable" or "Unknown" } ? null : false;
 
     private static bool IsCatchAll(ClosedType? type) =>
         type is null or { Symbol.SpecialType: SpecialType.System_Object } or { IsSource: false, Name: nameof(Exception) };

@@ -280,7 +280,14 @@ internal sealed partial class BodyInterpreter
             return faulted;
         }
 
-        _thrown = faulted.Exception;
+        // Blocking on a task wraps its exception. An awaiter and a ValueTask do not.
+        var wraps = call is { Name: "Result" or nameof(Task.Wait) or nameof(Task.WaitAll), DeclaringType.Name: nameof(Task) };
+        _thrown = wraps
+            ? faulted.Exception with
+            {
+                Types = new([_graph.Types.GetByName("System.AggregateException")]),
+            }
+            : faulted.Exception;
         return Value.Unknown;
     }
 }

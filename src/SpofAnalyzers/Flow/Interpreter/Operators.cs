@@ -71,6 +71,14 @@ internal static class Operators
 
     private static Test Decide(bool? result) => Test.From(Value.FromBoolean(result));
 
+    /// <summary>Conditions are written to the result, so they keep only literals that can be the name of a choice.</summary>
+    private static bool MayBeSecret(Setting setting, string literal)
+    {
+        var isSwitch = literal.Length == 0 || bool.TryParse(literal, out _);
+        return !isSwitch
+            && (Redaction.IsSecretKey(setting.Key) || Redaction.LooksSecret(literal) || literal.Count(char.IsDigit) > 1);
+    }
+
     private static Test Compare(Value left, Value right) =>
         CompareDirected(left, right) ?? CompareDirected(right, left) ?? Test.Undecided;
 
@@ -80,7 +88,7 @@ internal static class Operators
             (_, Constant { Content: null }) => TestNull(value),
             (Test test, Constant { Content: bool expected }) => expected ? test : test.Not(),
             (Setting setting, Constant { Content: false }) => Test.From(setting.Is("true")).Not(),
-            (Setting setting, _) when GetText(other) is { } text => Test.From(setting.Is(text)),
+            (Setting setting, _) when GetText(other) is { } text && !MayBeSecret(setting, text) => Test.From(setting.Is(text)),
             (Constant first, Constant second) when first.Content?.GetType() == second.Content!.GetType() => Decide(
                 first == second
             ),

@@ -103,6 +103,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         }
 
         AddAliases(call, scope);
+        Serialization.RunNestedQueries(call, scope);
         if (
             table.FindCreatedBy(call) is [var first, ..] declared
             && !(first.Server.IsWeb && first.Calls.Count > 0 && table.FindCalledBy(call.Syntax).Count > 0)

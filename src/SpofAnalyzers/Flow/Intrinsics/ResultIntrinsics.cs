@@ -147,6 +147,7 @@ internal sealed class ResultIntrinsics : IIntrinsic
             && call.ReceiverType?.Name is { } owner
             && (owner == "Error" || owner.EndsWith("Result", StringComparison.Ordinal))
         )
+        || (call is { Name: "ObjectResult", Arguments: [{ Value: ErrorValue }] })
         || (call.Name is "StatusCode" or "StatusCodeResult" or "HttpResponseMessage" && IsErrorStatus(call[0]))
         || (
             call.FindArgument("statusCode") is { } status

@@ -18,13 +18,30 @@ internal static class UnresolvedCalls
         {
             scope.AddUnresolvedCall($"the call of '{type.Name}.{call.Name}' could not be resolved");
         }
-        else if (
-            call.Receiver is Instance { IsPinned: true, Type: { IsMissing: true } service }
-            && TaskIntrinsics.IsAwaited(call.Syntax)
-        )
+        else if (FindMissingOwner(call, scope) is { } service && TaskIntrinsics.IsAwaited(call.Syntax))
         {
             scope.AddUnresolvedCall($"'{service.Name}.{call.Name}' belongs to a package that was not found and has no model");
         }
+    }
+
+    /// <summary>Returns the missing type of a service, of a new object or of a static method; null for other calls.</summary>
+    private static ClosedType? FindMissingOwner(Call call, CallScope scope)
+    {
+        if (call.Receiver is Instance { Type.IsMissing: true } instance)
+        {
+            return instance.IsPinned || instance.IsExact ? instance.Type : null;
+        }
+
+        // In a class with a missing base class, an unknown name is usually an inherited property.
+        var inherits = (scope.Node.Context?.This as Instance)?.Type?.Supertypes.Any(type => type.IsMissing) == true;
+        var isStatic =
+            call.Syntax
+                is InvocationExpressionSyntax
+                {
+                    Expression: MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax name }
+                }
+            && name.Identifier.ValueText == call.ReceiverType?.Name;
+        return isStatic && !inherits && call.ReceiverType is { IsMissing: true } owner ? owner : null;
     }
 
     /// <summary>

@@ -16,30 +16,9 @@ internal sealed class Spof2005() : OperationRule(Rule)
         "An embedded database is a file on one machine, so it cannot fail over or be shared by replicas on other machines."
     );
 
-    private static readonly string[] Providers =
-    [
-        "UseSqlite",
-        "UseSqlServer",
-        "UseAzureSql",
-        "UseNpgsql",
-        "UseMySql",
-        "UseMySQL",
-        "UseOracle",
-        "UseCosmos",
-        "UseInMemoryDatabase",
-        "UseFirebird",
-        "UseMongoDB",
-    ];
+    private static readonly string[] EmbeddedProviders = ["UseSqlite", "UseInMemoryDatabase"];
 
-    private static readonly string[] Connections =
-    [
-        "SqliteConnection",
-        "SqlConnection",
-        "NpgsqlConnection",
-        "MySqlConnection",
-        "OracleConnection",
-        "LiteDatabase",
-    ];
+    private static readonly string[] EmbeddedClients = ["SqliteConnection", "LiteDatabase"];
 
     public override IReadOnlyList<string> Calls => ["UseSqlite", "AddSqlite", "UseSqlServer", "AddSqlServer"];
 
@@ -59,7 +38,7 @@ internal sealed class Spof2005() : OperationRule(Rule)
         if (
             DevelopmentOnly.Covers(operation)
             || SampleProjects.Is(context.Compilation)
-            || IsOneOfSeveral(operation, cancellationToken)
+            || IsOneOfSeveral(operation, context.Options.Models, cancellationToken)
             || ((contextType ?? operation.EnclosingSymbol()?.ContainingType) is { } type && DatabaseFile.IsExpendable(type.Name))
         )
         {
@@ -111,20 +90,22 @@ internal sealed class Spof2005() : OperationRule(Rule)
     }
 
     /// <summary>One arm of a provider switch: the type, or the top-level program, has another provider.</summary>
-    private static bool IsOneOfSeveral(IOperation operation, CancellationToken cancellationToken)
+    private static bool IsOneOfSeveral(IOperation operation, LibraryModels models, CancellationToken cancellationToken)
     {
         var tree = operation.Syntax.SyntaxTree;
         var names = TreeNames.NamesInFile(tree, cancellationToken);
         var scope = (operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>() ?? tree.GetRoot(cancellationToken)).Span;
         var own = operation is IInvocationOperation call ? call.TargetMethod.Name : operation.Type?.Name;
-        return Providers
+        return models
+                .ContextProviders.Concat(EmbeddedProviders)
                 .Where(p => p != own)
                 .Any(p =>
                     names
                         .Calls(p)
                         .Any(c => scope.Contains(c.Span) && c != operation.Syntax && !c.Span.Contains(operation.Syntax.Span))
                 )
-            || Connections
+            || models
+                .DatabaseClients.Concat(EmbeddedClients)
                 .Where(c => c != own)
                 .Any(t => names.Creations(t).Any(c => scope.Contains(c.Span) && !operation.Syntax.Span.Contains(c.Span)));
     }

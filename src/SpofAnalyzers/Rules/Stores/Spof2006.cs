@@ -18,28 +18,6 @@ internal sealed class Spof2006() : OperationRule(Rule)
         "An in-memory database exists only as long as its process."
     );
 
-    /// <summary>Beside one of these SQLite in memory is no store of record.</summary>
-    private static readonly string[] OtherStores =
-    [
-        "UseSqlServer",
-        "UseAzureSql",
-        "UseNpgsql",
-        "UseMySql",
-        "UseMySQL",
-        "UseOracle",
-        "UseCosmos",
-        "UseFirebird",
-        "UseMongoDB",
-        "SqlConnection",
-        "NpgsqlConnection",
-        "NpgsqlDataSource",
-        "MySqlConnection",
-        "OracleConnection",
-        "MongoClient",
-        "CosmosClient",
-        "LiteDatabase",
-    ];
-
     public override IReadOnlyList<string> Calls => ["UseInMemoryDatabase", "UseSqlite"];
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
@@ -53,7 +31,7 @@ internal sealed class Spof2006() : OperationRule(Rule)
         {
             "InMemoryDbContextOptionsExtensions" => true,
             "SqliteDbContextOptionsBuilderExtensions" => IsMemory(call, context, cancellationToken)
-                && !NamesInCode.NamesInCompilation(context).MentionsAny(OtherStores, cancellationToken),
+                && !HasOtherDatabase(context, cancellationToken),
             _ => false,
         };
         if (
@@ -99,4 +77,12 @@ internal sealed class Spof2006() : OperationRule(Rule)
             ),
             _ => null,
         };
+
+    /// <summary>Beside another database, SQLite in memory is not the store of record.</summary>
+    private static bool HasOtherDatabase(FactContext context, CancellationToken cancellationToken)
+    {
+        var models = context.Options.Models;
+        string[] names = [.. models.ContextProviders, .. models.DatabaseClients, "NpgsqlDataSource", "LiteDatabase"];
+        return NamesInCode.NamesInCompilation(context).MentionsAny(names, cancellationToken);
+    }
 }
