@@ -95,6 +95,15 @@ public sealed class RoutesReport
         }
     }
 
+    /// <summary>Writes one warning for each input that is invalid, because the routes and calls in it are missing from the report.</summary>
+    public static void WriteWarnings(TextWriter output, SystemModel system)
+    {
+        foreach (var gap in system.Gaps.Where(gap => gap.IsError))
+        {
+            output.WriteLine(SafeText.MakeSafe($"Invalid input: {gap.At}: {gap.Reason}", 2000));
+        }
+    }
+
     /// <summary>Writes the services and the calls as JSON. <c>docs/commands.md</c> describes the members.</summary>
     public void WriteJson(TextWriter output) =>
         JsonReports.Write(
@@ -137,8 +146,12 @@ public sealed class RoutesReport
     }
 
     /// <summary>A gateway has one row for each service behind it. Startup dependencies are listed once.</summary>
-    private static IEnumerable<(string Name, string[] Lines)> GetRouteRows(ResolvedService service)
+    private IEnumerable<(string Name, string[] Lines)> GetRouteRows(ResolvedService service)
     {
+        var unresolved = service
+            .Programs.SelectMany(program => _calls[program])
+            .Where(row => row.Dependency == EntryRow.Any)
+            .ToLookup(row => row.Entry, row => row.Reason);
         var routes = service.Service.Routes.Zip(service.Dependencies, (route, dependencies) =>
             (Route: route, Dependencies: dependencies)
         );
@@ -153,7 +166,13 @@ public sealed class RoutesReport
         )
         {
             var name = group.Key.Name ?? Phrases.Fit(WidestRoute, 2, most => Phrases.List(group.Select(r => r.Route.Name), most));
-            yield return (name == service.Service.Name ? "any request" : name, DescribeDependencies(group.First().Dependencies));
+            var lines = DescribeDependencies(group.First().Dependencies);
+            if (unresolved[name].FirstOrDefault() is { } reason)
+            {
+                lines = [.. lines.Where(line => line != NoDependencies), $"has an unresolved call: {reason}"];
+            }
+
+            yield return (name == service.Service.Name ? "any request" : name, lines);
         }
 
         string[] startup =

@@ -22,6 +22,7 @@ internal static class RoutesCommand
             var projects = ConfiguredPrograms.DecideByFiles(system.Projects, environment: null);
             var wanted = source.Scan.Input.GetNames(parsed).FirstOrDefault();
             var report = new RoutesReport(system, EntryRow.RowsOf(projects), wanted);
+            RoutesReport.WriteWarnings(stderr, system);
             if (report.IsEmpty)
             {
                 var services = system

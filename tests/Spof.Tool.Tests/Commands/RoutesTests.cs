@@ -36,6 +36,25 @@ public sealed class RoutesTests : IDisposable
         Shop.RunAsync(["routes", "--path", _shop.Folder, .. args]);
 
     [Fact]
+    public async Task An_unresolved_call_and_an_invalid_input_are_reported()
+    {
+        _shop.Write(
+            "src/Program.cs",
+            """
+            var app = WebApplication.Create();
+            app.MapGet("/book", () => Ledger.BookAsync());
+            app.Run();
+            """
+        );
+        _shop.Write("src/spof.catalogue.json", "{ broken");
+
+        var (_, text, error) = await Shop.RunAsync("routes", "--path", _shop.Folder);
+
+        Assert.Contains("has an unresolved call: 'Ledger.BookAsync'", text, StringComparison.Ordinal);
+        Assert.Contains("Invalid input: src/spof.catalogue.json:1", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_service_lists_its_dependencies_and_an_undeployed_program_lists_its_calls()
     {
         var (code, text, _) = await RoutesAsync();
