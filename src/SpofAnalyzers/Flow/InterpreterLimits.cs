@@ -21,7 +21,10 @@ internal static class InterpreterLimits
     /// <summary>Contexts of one body before numbers and plain objects are widened.</summary>
     public const int ExactContexts = 6;
 
-    /// <summary>Contexts of one body before strings are widened.</summary>
+    /// <summary>Contexts of one body before objects are widened that only hold services.</summary>
+    public const int ServiceContexts = 12;
+
+    /// <summary>Contexts of one body before strings and enumeration members are widened.</summary>
     public const int StringContexts = 48;
 
     /// <summary>Contexts of one body before all arguments are widened.</summary>

@@ -22,21 +22,23 @@ internal static class Widening
             return context;
         }
 
-        var keepsStrings = contexts < InterpreterLimits.StringContexts;
-        return Apply(context, value => WidenData(value, keepsStrings, scope.Types));
+        return Apply(context, value => WidenData(value, contexts, scope.Types));
     }
 
     /// <summary>Returns true if a value is, or contains, something that can decide which remote calls are made.</summary>
-    private static bool IsSignificant(Value value, int depth) =>
+    /// <param name="value">The value.</param>
+    /// <param name="depth">How many nested objects are searched.</param>
+    /// <param name="countsServices">False to ignore services, which can be resolved again by their type.</param>
+    private static bool IsSignificant(Value value, int depth, bool countsServices) =>
         value switch
         {
             Function or Setting or TypeValue or Thrown or Faulted => true,
             ErrorValue error => error.IsCausedByOutage,
             TextValue text => text.Parts.Any(part => part is Setting),
-            Union union => union.Options.Any(option => IsSignificant(option.Value, depth)),
-            Instance { IsPinned: true } or Instance { IsFailureResult: true } => true,
-            Instance { Connection: not null } or Instance { Section: not null } => true,
-            Instance instance => depth > 0 && instance.Contents.Any(content => IsSignificant(content, depth - 1)),
+            Union union => union.Options.Any(option => IsSignificant(option.Value, depth, countsServices)),
+            Instance { Connection: not null } or Instance { Section: not null } or Instance { IsFailureResult: true } => true,
+            Instance { IsPinned: true } => countsServices,
+            Instance instance => depth > 0 && instance.Contents.Any(content => IsSignificant(content, depth - 1, countsServices)),
             _ => false,
         };
 
@@ -45,9 +47,9 @@ internal static class Widening
     private static CallingContext Apply(CallingContext context, Func<Value, Value> widen) =>
         context with
         {
-            This = context.This.Map(widen),
-            Arguments = new(context.Arguments.Select(argument => argument.Map(widen))),
-            Captures = new(context.Captures.Select(capture => (capture.Item1, capture.Item2.Map(widen)))),
+            This = WidenOptions(context.This, widen),
+            Arguments = new(context.Arguments.Select(argument => WidenOptions(argument, widen))),
+            Captures = new(context.Captures.Select(capture => (capture.Item1, WidenOptions(capture.Item2, widen)))),
             StartupCondition = context.StartupCondition is { } condition ? MergeBranches(condition) : null,
         };
 
@@ -55,17 +57,22 @@ internal static class Widening
     private static Condition MergeBranches(Condition condition) =>
         condition.GetCertainSettings().Or(condition.GetPossibleSettings().And(Condition.TooComplex));
 
-    private static Value WidenData(Value value, bool keepsStrings, TypeTable types) =>
+    private static Value WidenData(Value value, int contexts, TypeTable types) =>
         value switch
         {
-            Constant { Content: null or bool } => value,
-            Constant { Content: string } => keepsStrings ? value : Value.Unknown,
-            Constant => Value.Unknown,
-            _ when IsSignificant(value, InterpreterLimits.ObjectDepth) => value,
-            TextValue => keepsStrings ? value : Value.Unknown,
+            Constant { Content: null or bool } or Instance { IsPinned: true } => value,
+            _ when IsSignificant(value, InterpreterLimits.ObjectDepth, contexts < InterpreterLimits.ServiceContexts) => value,
+            Constant { Content: string } or TextValue or EnumMember when contexts < InterpreterLimits.StringContexts => value,
+            Constant or TextValue or EnumMember => Value.Unknown,
             Instance instance => GetPlaceholder(instance, types),
             _ => value,
         };
+
+    /// <summary>Widens each alternative of a value. The branches of the caller are merged, because they make every context unique.</summary>
+    private static Value WidenOptions(Value value, Func<Value, Value> widen) =>
+        value is Union union
+            ? Union.Create(union.Options.Select(option => new Option(widen(option.Value), MergeBranches(option.Condition))))
+            : widen(value);
 
     private static Value ReduceToType(Value value, CallScope scope)
     {

@@ -46,8 +46,13 @@ internal sealed class SourceProgram
         field ??= FindType("System.Converter`2")?.TypeParameters[0] ?? (ITypeSymbol)CreateMissingType("Unknown");
 
     /// <summary>Returns a type by its metadata name; null if no project references it.</summary>
+    /// <remarks>A name without a namespace is searched only in the source, because searching all references is slow.</remarks>
     public INamedTypeSymbol? FindType(string fullName) =>
-        Compilations.SelectMany(compilation => compilation.GetTypesByMetadataName(fullName)).FirstOrDefault();
+        fullName.Contains('.')
+            ? Compilations.SelectMany(compilation => compilation.GetTypesByMetadataName(fullName)).FirstOrDefault()
+            : Compilations
+                .Select(compilation => compilation.Assembly.GetTypeByMetadataName(fullName))
+                .FirstOrDefault(type => type is not null);
 
     public INamedTypeSymbol CreateMissingType(string name) => Compilations[0].CreateErrorTypeSymbol(null, name, 0);
 

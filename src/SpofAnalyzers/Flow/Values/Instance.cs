@@ -60,7 +60,7 @@ internal sealed record Instance(ClosedType? Type) : Value
     public Dictionary<string, Value> Members => _members ??= new(StringComparer.Ordinal);
 
     public IEnumerable<Value> Contents =>
-        [.. _members?.Values ?? Enumerable.Empty<Value>(), .. Elements?.Select(e => e.Value) ?? []];
+        (_members?.Values ?? Enumerable.Empty<Value>()).Concat(Elements?.Select(element => element.Value) ?? []);
 
     /// <summary>Creates a collection that is never changed.</summary>
     public static Instance CreateSequence(IEnumerable<Element> elements, bool hasUnknownElements = false) =>
