@@ -48,10 +48,10 @@ public sealed class RoutesTests : IDisposable
         );
         _shop.Write("src/spof.catalogue.json", "{ broken");
 
-        var (_, text, error) = await Shop.RunAsync("routes", "--path", _shop.Folder);
+        var (_, text, error) = await Shop.RunAsync("routes", "--path", _shop.Path("src"));
 
         Assert.Contains("has an unresolved call: 'Ledger.BookAsync'", text, StringComparison.Ordinal);
-        Assert.Contains("Invalid input: src/spof.catalogue.json:1", error, StringComparison.Ordinal);
+        Assert.Matches("Invalid input: .*spof.catalogue.json:1", error);
     }
 
     [Fact]
