@@ -50,8 +50,11 @@ internal sealed class WebApplicationModel
     /// Returns the calls that map a kind of endpoint. If there is none, but a library without a model configures the
     /// application, the result is one null: that library can map them.
     /// </summary>
-    public IReadOnlyList<Call?> GetMappings(params string[] names) =>
-        Graph.Log.Find(names) is [_, ..] calls ? calls : (IReadOnlyList<Call?>)(_hasUnknownMappings ? [null] : []);
+    public IReadOnlyList<Call?> GetMappings(params string[] names)
+    {
+        IReadOnlyList<Call?> calls = Graph.Log.Find(names);
+        return calls.Count == 0 && _hasUnknownMappings ? [null] : calls;
+    }
 
     /// <summary>Returns the calls, such as <c>RequireAuthorization</c>, that apply to a mapping or to one of its groups.</summary>
     public List<Call> GetConventions(Call? mapping) =>
