@@ -93,7 +93,7 @@ internal static class EntryDependencies
                 Need.Hard,
                 null
             ),
-            _ => (Need.Soft, (string?)"its failure is handled, and the work continues without it"),
+            _ => (Need.Soft, (string?)ExceptionFlow.HandledReason),
         };
         return outage.Limit <= need && outage.Limit != Need.Hard
             ? new(outage.Dependency!, outage.Route, outage.Limit, details)

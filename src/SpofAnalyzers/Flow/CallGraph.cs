@@ -110,7 +110,7 @@ internal sealed class CallGraph
         };
         if (!_nodes.TryGetValue(context, out var node))
         {
-            context = Widening.Widen(context, usage.Contexts, usage.Activations, scope);
+            context = Widening.Widen(context, usage.Contexts, usage.CountRecursion(context), scope);
             if (!_nodes.TryGetValue(context, out node))
             {
                 _nodes.Add(context, node = new(++_nodeCount, context));
@@ -120,7 +120,7 @@ internal sealed class CallGraph
         }
 
         // Most callees have no edges, and neither the exception flow nor the memory needs an edge to them.
-        if (node.Edges.Count > 0 || usage.Activations > 0 || _deferred.Count > 0)
+        if (node.Edges.Count > 0 || !node.IsEvaluated)
         {
             scope.AddEdge(node);
         }
@@ -162,7 +162,7 @@ internal sealed class CallGraph
         var context = node.Context!;
         var scope = new CallScope(this, node, context.Body.Syntax);
         if (
-            usage.Activations >= InterpreterLimits.Recursion
+            usage.Activations.Count >= InterpreterLimits.Recursion
             && context.Types?.GetLargestSize() > InterpreterLimits.RecursiveTypeSize
         )
         {
@@ -186,7 +186,7 @@ internal sealed class CallGraph
             ReachedTypes.Add(type.Definition);
         }
 
-        usage.Activations++;
+        usage.Activations.Push(scope.Node.Context);
         _depth++;
         if (!TrySpend(StepsPerNode) || !new BodyInterpreter(this, scope.Node).TryEvaluate())
         {
@@ -194,14 +194,26 @@ internal sealed class CallGraph
         }
 
         _depth--;
-        usage.Activations--;
+        usage.Activations.Pop();
+        scope.Node.Complete();
     }
 
     private sealed class BodyUsage
     {
         public int Contexts { get; set; }
 
-        /// <summary>How often the body is on the stack.</summary>
-        public int Activations { get; set; }
+        /// <summary>The contexts in which the body is on the stack.</summary>
+        public Stack<CallingContext> Activations { get; } = [];
+
+        /// <summary>
+        /// Returns how often a call would repeat the body. A pipeline of closures is no recursion: each step calls a shorter
+        /// chain than it has received, so the calls end by themselves.
+        /// </summary>
+        public int CountRecursion(CallingContext context) =>
+            Activations.Count > 0
+            && context.GetClosureDepth() is var depth
+            && Activations.All(outer => outer.GetClosureDepth() > depth)
+                ? 0
+                : Activations.Count;
     }
 }

@@ -28,6 +28,9 @@ internal sealed record CallingContext(MethodBody Body, Value This, TypeBinding? 
 
     /// <summary>True for middleware and filters. They run for every request, so a conditional call applies to unknown routes.</summary>
     public bool IsFilter { get; init; }
+
+    /// <summary>Returns the largest <see cref="Closure.Depth"/> among the inputs.</summary>
+    public int GetClosureDepth() => Closure.GetDepth(Arguments.Concat(Captures.Select(capture => capture.Item2)));
 }
 
 /// <summary>A position in a body from which the analysis can continue after a call has failed.</summary>
@@ -82,6 +85,9 @@ internal sealed class CallNode(int id, CallingContext? context)
 
     public List<CallEdge> Edges { get; } = [];
 
+    /// <summary>True once the body has been evaluated, so that it gets no more edges.</summary>
+    public bool IsEvaluated { get; private set; }
+
     /// <summary>The returned value. It is unknown until the body has been evaluated.</summary>
     public Value Result { get; set; } = Value.Unknown;
 
@@ -93,4 +99,19 @@ internal sealed class CallNode(int id, CallingContext? context)
 
     /// <summary>The objects that the body has created, by expression, member name and loop iteration.</summary>
     public Dictionary<(SyntaxNode, string, int), Instance> Allocations => _allocations ??= [];
+
+    /// <summary>Ends the evaluation. A block that was visited again has repeated its edges, and the last ones have the final state.</summary>
+    public void Complete()
+    {
+        IsEvaluated = true;
+        if (Edges.Count > 1)
+        {
+            var distinct = Edges
+                .GroupBy(edge => (edge with { Point = null }, edge.Point?.Operation))
+                .Select(group => group.Last())
+                .ToList();
+            Edges.Clear();
+            Edges.AddRange(distinct);
+        }
+    }
 }

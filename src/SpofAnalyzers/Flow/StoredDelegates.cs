@@ -8,6 +8,7 @@ internal sealed class StoredDelegates(CallGraph graph)
 {
     private readonly Dictionary<string, HashSet<Function>> _functions = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (CallScope Scope, HashSet<Function> Invoked)> _invocations = new(StringComparer.Ordinal);
+    private readonly Dictionary<Function, CallNode> _invoked = [];
     private ILookup<string, ClosedMethod>? _methods;
 
     /// <summary>Returns the name under which a class keeps the functions of its collections.</summary>
@@ -38,6 +39,19 @@ internal sealed class StoredDelegates(CallGraph graph)
             var node = _invocations.GetOrAdd(name, _ => (graph.CreateScope(call.Syntax), [])).Scope.Node;
             scope.AsCallback().LimitTo(Need.Unknown, "the target of the delegate could not be determined").AddEdge(node);
         }
+    }
+
+    /// <summary>Adds an edge to a function that is invoked with unknown arguments. All callers share one evaluation.</summary>
+    public void AddInvocation(Function function, CallScope scope)
+    {
+        if (!_invoked.TryGetValue(function, out var node))
+        {
+            var inner = graph.CreateScope(scope.Location);
+            _invoked.Add(function, node = inner.Node);
+            graph.Defer(() => inner.Invoke(Widening.Reduce(function, inner)));
+        }
+
+        scope.AddEdge(node);
     }
 
     /// <summary>Calls every public source method that has the name of a call and accepts its arguments.</summary>

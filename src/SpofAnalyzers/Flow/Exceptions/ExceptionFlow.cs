@@ -8,25 +8,28 @@ internal sealed class ExceptionFlow(CallGraph graph)
 {
     public const string FallbackReason = "it is called only after another call has failed";
 
+    public const string HandledReason = "its failure is handled, and the work continues without it";
+
     private const string UndecidedReason =
         "a handler catches its failure, and the code does not show whether the work then fails";
 
-    private static readonly Dictionary<Outage, OutageDetails> None = [];
-
-    private readonly Dictionary<CallNode, Dictionary<Outage, OutageDetails>> _outages = [];
+    private readonly Dictionary<CallNode, Summary> _summaries = [];
     private readonly Dictionary<(FlowPoint, CallNode, RemoteDependency?, Value), IReadOnlyList<Outcome>> _outcomes = [];
     private readonly Dictionary<RemoteDependency, Thrown> _exceptions = [];
     private int _depth;
 
+    /// <summary>Counts the changes to all summaries.</summary>
+    private int _version;
+
     /// <summary>Returns how a node ends for each dependency that it reaches.</summary>
     public IReadOnlyDictionary<Outage, OutageDetails> GetOutages(CallNode node)
     {
-        if (!_outages.ContainsKey(node))
+        if (!_summaries.ContainsKey(node))
         {
             Solve(node);
         }
 
-        return _outages[node];
+        return _summaries[node].Outages;
     }
 
     /// <summary>Returns how a body ends if one of its calls throws or returns a value.</summary>
@@ -36,7 +39,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
     /// <param name="dependency">The dependency whose later calls fail too; null if only this call fails.</param>
     public IReadOnlyList<Outcome> Continue(CallNode node, FlowPoint point, Value effect, RemoteDependency? dependency)
     {
-        if (PassesThrough(point, effect))
+        if (PassesThrough(node, point, effect))
         {
             return [new(Leave(node, (effect as Faulted)?.Exception ?? (Thrown)effect), Condition.True)];
         }
@@ -56,15 +59,23 @@ internal sealed class ExceptionFlow(CallGraph graph)
     }
 
     /// <summary>Returns true if no handler can see a failure, so that no failure pass is needed.</summary>
-    private static bool PassesThrough(FlowPoint point, Value effect)
+    private static bool PassesThrough(CallNode node, FlowPoint point, Value effect)
     {
-        var isAwaited = point.Operation.Parent is IAwaitOperation;
-        return (effect is Thrown || (effect is Faulted && isAwaited)) && !BodyInterpreter.GetHandlers(point.Block).Any();
+        var isAwaited =
+            point.Operation.Parent
+            is IAwaitOperation
+                or IInvocationOperation
+                {
+                    TargetMethod.Name: nameof(Task.ConfigureAwait),
+                    Parent: IAwaitOperation,
+                    Arguments: [{ Value.ConstantValue.Value: bool }]
+                };
+        return (effect is Thrown || (effect is Faulted && isAwaited)) && !node.Context!.Body.HasHandlers(point.Block);
     }
 
     private static Value Leave(CallNode node, Thrown exception)
     {
-        exception = exception with { IsCausedByOutage = true };
+        exception = exception.IsCausedByOutage ? exception : exception with { IsCausedByOutage = true };
         return node.Context!.Body.DefersExceptions ? new Faulted(exception) : exception;
     }
 
@@ -140,28 +151,12 @@ internal sealed class ExceptionFlow(CallGraph graph)
     private void Solve(CallNode root)
     {
         var order = SortCalleesFirst(root, out var hasCycles);
-        var changed = new HashSet<CallNode>();
-        var isFirstPass = true;
-        while (isFirstPass || (hasCycles && changed.Count > 0))
+        int start;
+        do
         {
-            var previous = changed;
-            changed = [];
-            foreach (var node in order)
-            {
-                graph.Program.CancellationToken.ThrowIfCancellationRequested();
-                var isStale =
-                    isFirstPass
-                    || node.Edges.Exists(edge =>
-                        edge.Callee is { } callee && (previous.Contains(callee) || changed.Contains(callee))
-                    );
-                if (isStale && Update(node))
-                {
-                    changed.Add(node);
-                }
-            }
-
-            isFirstPass = false;
-        }
+            start = _version;
+            order.ForEach(Update);
+        } while (hasCycles && _version > start);
     }
 
     private List<CallNode> SortCalleesFirst(CallNode root, out bool hasCycles)
@@ -169,7 +164,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
         var order = new List<CallNode>();
         var active = new HashSet<CallNode> { root };
         var stack = new Stack<(CallNode Node, int Next)>([(root, 0)]);
-        _outages[root] = None;
+        _summaries[root] = new();
         hasCycles = false;
         while (stack.Count > 0)
         {
@@ -185,9 +180,9 @@ internal sealed class ExceptionFlow(CallGraph graph)
             if (node.Edges[next].Callee is { } callee)
             {
                 hasCycles |= active.Contains(callee);
-                if (!_outages.ContainsKey(callee))
+                if (!_summaries.ContainsKey(callee))
                 {
-                    _outages[callee] = None;
+                    _summaries[callee] = new();
                     active.Add(callee);
                     stack.Push((callee, 0));
                 }
@@ -197,12 +192,16 @@ internal sealed class ExceptionFlow(CallGraph graph)
         return order;
     }
 
-    private bool Update(CallNode node)
+    /// <summary>Propagates the outages that have changed in the callees of a node since its last update.</summary>
+    private void Update(CallNode node)
     {
-        var isChanged = false;
-        foreach (var edge in node.Edges.ToList())
+        graph.Program.CancellationToken.ThrowIfCancellationRequested();
+        var summary = _summaries[node];
+        var since = summary.UpdatedAt;
+        summary.UpdatedAt = _version;
+        foreach (var edge in node.Edges.FindAll(edge => (edge.Callee is null ? 0 : _summaries[edge.Callee].ChangedAt) > since))
         {
-            foreach (var (outage, details) in GetOutagesAt(edge).ToList())
+            foreach (var (outage, details) in GetOutagesAt(edge, since).ToList())
             {
                 var outcomes =
                     edge.Point is null || outage.Limit < Need.Unknown || outage.Effect is Marker
@@ -210,15 +209,13 @@ internal sealed class ExceptionFlow(CallGraph graph)
                         : Continue(node, edge.Point, outage.Effect, outage.Dependency);
                 foreach (var outcome in outcomes)
                 {
-                    isChanged |= Add(node, outage, details, outcome);
+                    Add(node, outage, details, outcome);
                 }
             }
         }
-
-        return isChanged;
     }
 
-    private bool Add(CallNode node, Outage outage, OutageDetails details, Outcome outcome)
+    private void Add(CallNode node, Outage outage, OutageDetails details, Outcome outcome)
     {
         var condition = details.Condition.And(outcome.Condition);
         if (node.Context?.StartupCondition is not null)
@@ -234,33 +231,53 @@ internal sealed class ExceptionFlow(CallGraph graph)
         }
 
         outage = outage with { Effect = outage.Limit < Need.Unknown ? Outage.Handled : outcome.Effect };
-        if (_outages[node] == None)
+        if (outage.Effect == Outage.Handled && outage.Limit > Need.Soft)
         {
-            _outages[node] = [];
+            outage = outage with { Limit = Need.Soft };
+            details = details with { Reason = HandledReason };
         }
 
-        var outages = _outages[node];
-        var merged = outages.TryGetValue(outage, out var known) ? known.Condition.Or(condition) : condition;
-        if (merged.IsFalse || merged.Equals(known?.Condition) || !graph.TrySpend(1) && known is not null)
+        // An unresolved call matters only as long as its failure can end the work.
+        var isRelevant = outage.Dependency is not null || outage.Effect is not Marker;
+        if (isRelevant && !condition.IsFalse)
         {
-            return false;
+            Merge(_summaries[node], outage, details, condition);
+        }
+    }
+
+    /// <summary>Adds a path to an outage of a node, unless a stronger one covers it.</summary>
+    private void Merge(Summary summary, Outage outage, OutageDetails details, Condition condition)
+    {
+        var outages = summary.Outages;
+        var isCovered =
+            outage.Limit == Need.Unknown
+            && outages.TryGetValue(outage with { Limit = Need.Hard }, out var hard)
+            && hard.Condition.IsTrue;
+        var local = outages.TryGetValue(outage, out var known) ? known.LocalCondition.Or(condition) : condition;
+        if (isCovered || local.Equals(known?.LocalCondition) || (!graph.TrySpend(1) && known is not null))
+        {
+            return;
         }
 
-        // An unconditional path is the better evidence. A condition that has become too complex does not replace a known one.
-        merged =
-            known is not null && merged.Equals(Condition.TooComplex) ? known.Condition.GetCertainSettings().Or(merged) : merged;
-        outages[outage] = (known is null || condition.IsTrue ? details : known) with { Condition = merged };
-        return !merged.Equals(known?.Condition);
+        // A condition that has become too complex does not replace a known one.
+        var merged = local.MergeChoices().Or(known?.Condition ?? Condition.False);
+        var version = merged.Equals(known?.Condition) ? known.Version : summary.ChangedAt = ++_version;
+
+        // An unconditional path is the better evidence.
+        var evidence = known is null || condition.IsTrue ? details : known;
+        outages[outage] = evidence with { Condition = merged, LocalCondition = local, Version = version };
     }
 
     /// <summary>Returns the outages that arrive at the call of an edge, before the caller handles them.</summary>
-    private IEnumerable<(Outage Outage, OutageDetails Details)> GetOutagesAt(CallEdge edge)
+    /// <param name="edge">The edge.</param>
+    /// <param name="since">Leaves out the outages of a callee that have not changed after this version.</param>
+    private IEnumerable<(Outage Outage, OutageDetails Details)> GetOutagesAt(CallEdge edge, int since)
     {
         var ordinary = edge.Condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? false : null);
         var fallback = edge
             .Condition.Substitute(static variable => variable.Kind == VariableKind.Failure ? true : null)
             .And(ordinary.Not());
-        foreach (var (incoming, details) in GetIncoming(edge))
+        foreach (var (incoming, details) in GetIncoming(edge, since))
         {
             var outage = incoming with { Effect = Deliver(incoming.Effect, edge) };
             var path = details with { Path = new(edge.Location, details.Path) };
@@ -292,17 +309,17 @@ internal sealed class ExceptionFlow(CallGraph graph)
         }
     }
 
-    private IEnumerable<(Outage, OutageDetails)> GetIncoming(CallEdge edge)
+    private IEnumerable<(Outage, OutageDetails)> GetIncoming(CallEdge edge, int since)
     {
         if (edge.Callee is { } callee)
         {
-            return GetOutages(callee).Select(pair => (pair.Key, pair.Value));
+            return GetOutages(callee).Where(pair => pair.Value.Version > since).Select(pair => (pair.Key, pair.Value));
         }
 
         if (edge.Remote is not { } remote)
         {
             var failure = new Thrown(ValueList<ClosedType>.Empty, IsOutage: true);
-            return [(new(null, edge.Reason, failure, Need.Unknown), new(Condition.True, null, edge.Reason))];
+            return [(new(null, null, failure, Need.Unknown), new(Condition.True, null, edge.Reason))];
         }
 
         return graph
@@ -354,7 +371,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
     private Value? FindEffect(List<CallEdge> edges, RemoteDependency? dependency)
     {
         var outages = edges
-            .SelectMany(GetOutagesAt)
+            .SelectMany(edge => GetOutagesAt(edge, since: 0))
             .Where(found => dependency?.IsSameServerAs(found.Outage.Dependency) == true)
             .ToList();
         var certain = outages
@@ -364,6 +381,18 @@ internal sealed class ExceptionFlow(CallGraph graph)
             .FirstOrDefault();
         var mayFail = outages.Exists(found => found.Outage is { Limit: Need.Unknown, IsFailure: true });
         return certain ?? (mayFail ? new PossibleFailure() : null);
+    }
+
+    /// <summary>The outages of one node.</summary>
+    private sealed class Summary
+    {
+        public Dictionary<Outage, OutageDetails> Outages { get; } = [];
+
+        /// <summary>The version of its last change.</summary>
+        public int ChangedAt { get; set; }
+
+        /// <summary>The version up to which it contains the changes of its callees; negative before its first update.</summary>
+        public int UpdatedAt { get; set; } = -1;
     }
 }
 

@@ -40,4 +40,11 @@ internal sealed class CallPath(SyntaxNode first, CallPath? rest)
 /// <param name="Condition">The condition under which the call is made.</param>
 /// <param name="Path">The first path that was found.</param>
 /// <param name="Reason">Why the limit is not hard; null if it is.</param>
-internal sealed record OutageDetails(Condition Condition, CallPath? Path, string? Reason);
+internal sealed record OutageDetails(Condition Condition, CallPath? Path, string? Reason)
+{
+    /// <summary>The condition with the choices between the node's own call targets. If all targets fail, the choice cancels out.</summary>
+    public Condition LocalCondition { get; init; } = Condition.False;
+
+    /// <summary>Orders the changes of <see cref="Condition"/>, so that a caller processes each change once.</summary>
+    public int Version { get; init; }
+}

@@ -37,6 +37,12 @@ internal sealed partial class BodyInterpreter
             return passed;
         }
 
+        if (operation == _scenario?.Start.Operation && (!_hasFailed || _scenario.IsPersistent))
+        {
+            _hasFailed = true;
+            return ApplyAbort(ApplyEffect(_scenario.Effect));
+        }
+
         var edges = _scenario is null ? _node.Edges : [];
         var scope = CreateScope(operation, edges);
         _graph.Observer?.Invoke(scope.Point!);
@@ -46,7 +52,7 @@ internal sealed partial class BodyInterpreter
             Store(HostStartedKey, Value.True);
         }
 
-        return ApplyAbort(_scenario is null ? result : ApplyFailure(operation, edges, result));
+        return ApplyAbort(_scenario is null ? result : ApplyFailure(edges, result));
     }
 
     private static bool DereferencesNull(Call call) =>

@@ -40,7 +40,7 @@ internal sealed partial class BodyInterpreter
     /// <summary>In the normal pass, makes the handlers of the current block reachable.</summary>
     private void EnterHandlers(Worklist worklist)
     {
-        if (_scenario is not null || _block.EnclosingRegion.Kind == ControlFlowRegionKind.Root)
+        if (_scenario is not null || !_body.HasHandlers(_block))
         {
             return;
         }
@@ -189,29 +189,24 @@ internal sealed partial class BodyInterpreter
     private bool IsAfterHostStart() => !_scenario!.Start.State[HostStartedKey].IsUnknown;
 
     /// <summary>Replaces the result of a call with the effect that the unavailable dependency has on it.</summary>
-    private Value ApplyFailure(IOperation operation, List<CallEdge> edges, Value result)
+    private Value ApplyFailure(List<CallEdge> edges, Value result)
     {
         var effect = _hasFailed ? _scenario!.FindEffect(edges) : null;
-        if (operation == _scenario!.Start.Operation && (!_hasFailed || _scenario.IsPersistent))
-        {
-            _hasFailed = true;
-            effect = _scenario.Effect;
-        }
-
         if (effect is PossibleFailure)
         {
             // Outside a handler, the call reports its own uncertain outage.
-            _scenario.UnknownReason ??= IsHandlingOutage(_state, _block) ? "its fallback can call it again" : null;
+            _scenario!.UnknownReason ??= IsHandlingOutage(_state, _block) ? "its fallback can call it again" : null;
             return result;
         }
 
-        if (effect is Thrown thrown)
-        {
-            _thrown = thrown;
-            return Value.Unknown;
-        }
+        return effect is null ? result : ApplyEffect(effect);
+    }
 
-        return effect ?? result;
+    /// <summary>Throws an effect that is an exception, and returns any other.</summary>
+    private Value ApplyEffect(Value effect)
+    {
+        _thrown = effect as Thrown;
+        return _thrown is null ? effect : Value.Unknown;
     }
 
     /// <summary>Applies a call that always throws or reports an error. The normal pass continues, so that no later call is lost.</summary>
@@ -268,7 +263,7 @@ internal sealed partial class BodyInterpreter
         var callee = call.Method is null ? null : _graph.Program.GetBody(call.Method);
         var mayHandle = callee is null
             ? TaskIntrinsics.MayObserveFailure(call)
-            : call.Method!.ReturnsVoid || callee.Graph.Blocks.Any(block => GetHandlers(block).Any());
+            : call.Method!.ReturnsVoid || callee.Graph.Blocks.Any(callee.HasHandlers);
         if (mayHandle)
         {
             _scenario!.UnknownReason = "the failed task is passed to other code, whose effect is unknown";

@@ -25,6 +25,17 @@ internal static class Widening
         return Apply(context, value => WidenData(value, contexts, scope.Types));
     }
 
+    /// <summary>Reduces what a delegate has captured to types, so that a body has a finite number of such delegates.</summary>
+    public static Function Reduce(Function function, CallScope scope) =>
+        function is Closure closure
+            ? new Closure(
+                closure.Body,
+                WidenOptions(closure.This, value => ReduceToType(value, scope)),
+                closure.Types,
+                WidenCaptures(closure.Captures, value => ReduceToType(value, scope))
+            )
+            : function;
+
     /// <summary>Returns true if a value is, or contains, something that can decide which remote calls are made.</summary>
     /// <param name="value">The value.</param>
     /// <param name="depth">How many nested objects are searched.</param>
@@ -42,6 +53,9 @@ internal static class Widening
             _ => false,
         };
 
+    private static ValueList<(ISymbol, Value)> WidenCaptures(ValueList<(ISymbol, Value)> captures, Func<Value, Value> widen) =>
+        new(captures.Select(capture => (capture.Item1, WidenOptions(capture.Item2, widen))));
+
     private static bool IsLibraryObject(Value value) => value is Instance { Origin: not null };
 
     private static CallingContext Apply(CallingContext context, Func<Value, Value> widen) =>
@@ -49,7 +63,7 @@ internal static class Widening
         {
             This = WidenOptions(context.This, widen),
             Arguments = new(context.Arguments.Select(argument => WidenOptions(argument, widen))),
-            Captures = new(context.Captures.Select(capture => (capture.Item1, WidenOptions(capture.Item2, widen)))),
+            Captures = WidenCaptures(context.Captures, widen),
             StartupCondition = context.StartupCondition is { } condition ? MergeBranches(condition) : null,
         };
 
@@ -76,10 +90,11 @@ internal static class Widening
 
     private static Value ReduceToType(Value value, CallScope scope)
     {
-        if (value is Function)
+        if (value is Function function)
         {
             // The callee will not see the delegate, so the caller stands in for it.
-            scope.AsCallback().LimitTo(Need.Unknown, "the callback is passed to recursive code").Invoke(value);
+            var caller = scope.AsCallback().LimitTo(Need.Unknown, "the callback is passed to recursive code");
+            scope.Graph.Dispatcher.Delegates.AddInvocation(function, caller);
             return Value.NextStep;
         }
 

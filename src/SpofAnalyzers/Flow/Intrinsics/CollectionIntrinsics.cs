@@ -47,17 +47,14 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             return Add(call, scope);
         }
 
-        if (call.Receiver is not Instance { Elements: { } known } collection)
+        if (call.Receiver is not Instance { Elements: not null } collection)
         {
             return null;
         }
 
         if (call.Name is "AddRange" or "UnionWith")
         {
-            known.AddRange(
-                GetElements(call[0], scope)
-                    .Select(element => element with { Condition = element.Condition.And(scope.FullCondition) })
-            );
+            GetElements(call[0], scope).ForEach(element => Insert(collection, element, scope));
             return Value.Unknown;
         }
 
@@ -118,21 +115,31 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         var value = call.Arguments.Last().Value;
         scope.Graph.Dispatcher.Delegates.Add(StoredDelegates.GetCollectionName(scope), value);
         MediatorIntrinsics.RaiseDomainEvent(call.Arguments.Last(), scope);
-        if (call.Receiver is Instance { Elements: { } elements } collection)
+        if (call.Receiver is Instance { Elements: not null } collection)
         {
-            var condition = scope.IsStartup ? scope.FullCondition.Assume(collection.CreationCondition) : scope.Condition;
-            var element = new Element(value, condition, call.Arguments.Length == 2 && call.Name != "Insert" ? call[0] : null);
-            var isTracked =
-                scope.IsStartup
-                || (value is not Instance { IsPinned: false, Connection: null } && elements.Count < InterpreterLimits.UnionSize);
-            collection.HasUnknownElements |= !isTracked || value.IsUnknown;
-            if (isTracked && !value.IsUnknown && !elements.Contains(element))
-            {
-                elements.Add(element);
-            }
+            var key = call.Arguments.Length == 2 && call.Name != "Insert" ? call[0] : null;
+            Insert(collection, new(value, Condition.True, key), scope);
         }
 
         return Value.Unknown;
+    }
+
+    /// <summary>Adds an element once. After startup, a collection keeps only a limited number of elements and no plain objects.</summary>
+    private static void Insert(Instance collection, Element element, CallScope scope)
+    {
+        var elements = collection.Elements!;
+        var condition = scope.IsStartup ? scope.FullCondition.Assume(collection.CreationCondition) : scope.Condition;
+        element = element with { Condition = element.Condition.And(condition) };
+        var isPlainObject = element.Value is Instance { IsPinned: false, Connection: null };
+        var isTracked = scope.IsStartup || (!isPlainObject && elements.Count < InterpreterLimits.UnionSize);
+        if (!isTracked || element.Value.IsUnknown)
+        {
+            collection.HasUnknownElements = true;
+        }
+        else if (!elements.Contains(element))
+        {
+            elements.Add(element);
+        }
     }
 
     private static Value? Query(List<Element> elements, Call call, CallScope scope) =>

@@ -10,6 +10,7 @@ internal sealed class MethodBody
     private readonly Dictionary<CaptureId, IOperation> _captureSources = [];
     private readonly bool[] _canReturn;
     private readonly bool[] _isConditional;
+    private readonly bool[] _hasHandlers;
     private ConcurrentDictionary<ControlFlowGraph, MethodBody>? _nested;
 
     private MethodBody(ControlFlowGraph graph, IMethodSymbol? method, SemanticModel model, MethodBody? parent)
@@ -21,6 +22,7 @@ internal sealed class MethodBody
         Captured = parent?.Captured ?? new CapturedVariables(graph.OriginalOperation);
         _canReturn = FindReturningBlocks(graph);
         _isConditional = FindConditionalBlocks(graph);
+        _hasHandlers = [.. graph.Blocks.Select(block => BodyInterpreter.GetHandlers(block).Any())];
         foreach (var capture in graph.Blocks.SelectMany(block => block.Operations).OfType<IFlowCaptureOperation>())
         {
             _captureSources[capture.Id] = capture.Value;
@@ -86,6 +88,9 @@ internal sealed class MethodBody
 
     /// <summary>Returns true if some path through the body skips the block.</summary>
     public bool IsConditional(BasicBlock block) => _isConditional[block.Ordinal];
+
+    /// <summary>Returns true if a block is inside a <c>try</c> statement that has a <c>catch</c> clause.</summary>
+    public bool HasHandlers(BasicBlock block) => _hasHandlers[block.Ordinal];
 
     private static bool[] FindReturningBlocks(ControlFlowGraph graph)
     {

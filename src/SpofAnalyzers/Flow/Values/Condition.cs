@@ -128,6 +128,20 @@ internal sealed class Condition : IEquatable<Condition>
     /// <summary>Returns the settings under which this condition holds whatever the other variables are.</summary>
     public Condition GetCertainSettings() => Not().GetPossibleSettings().Not();
 
+    /// <summary>Replaces the unresolved choices with one variable that keeps a reason, so that conditions do not grow from caller to caller.</summary>
+    public Condition MergeChoices()
+    {
+        if (FindChoice() is not { } first)
+        {
+            return this;
+        }
+
+        var certain = Not().Eliminate(IsChoice).Not();
+        return certain.Or(Eliminate(IsChoice).And(Test(first with { Key = first.Reason! })));
+
+        static bool IsChoice(ConditionVariable variable) => variable.Kind == VariableKind.Choice;
+    }
+
     /// <summary>Substitutes Boolean variables. A variable for which <paramref name="evaluate"/> returns null remains.</summary>
     public Condition Substitute(Func<ConditionVariable, bool?> evaluate)
     {
@@ -254,6 +268,16 @@ internal sealed class Condition : IEquatable<Condition>
         }
 
         return result;
+    }
+
+    private ConditionVariable? FindChoice()
+    {
+        if (_variable is null or { Kind: VariableKind.Choice })
+        {
+            return _variable;
+        }
+
+        return _cases.Aggregate(_otherwise!.FindChoice(), static (found, @case) => found ?? @case.Then.FindChoice());
     }
 
     private IEnumerable<string> GetValues(ConditionVariable variable) =>

@@ -178,7 +178,19 @@ internal abstract record Function(IMethodSymbol Method) : Value;
 
 /// <summary>A lambda or local function with the state that it has captured.</summary>
 internal sealed record Closure(MethodBody Body, Value This, TypeBinding? Types, ValueList<(ISymbol, Value)> Captures)
-    : Function(Body.Method!);
+    : Function(Body.Method!)
+{
+    /// <summary>The length of the longest chain of closures that capture each other, starting with this one.</summary>
+    public int Depth { get; } = 1 + GetDepth(Captures.Select(capture => capture.Item2));
+
+    /// <summary>Returns the largest <see cref="Depth"/> among values; 0 if none is a closure.</summary>
+    public static int GetDepth(IEnumerable<Value> values) =>
+        values
+            .SelectMany(value => value.GetOptions())
+            .Select(option => (option.Value as Closure)?.Depth ?? 0)
+            .DefaultIfEmpty()
+            .Max();
+}
 
 /// <summary>A delegate that was created from a method.</summary>
 /// <param name="Call">The call that an invocation makes, without arguments.</param>
