@@ -135,7 +135,7 @@ internal static class Handlers
     /// <summary>The serializer runs a query that a handler returns.</summary>
     private static void EnumerateResult(Value result, CallScope scope) => scope.ForEach(result, static (option, inner) =>
         {
-            Serialization.RunQueries(option, inner);
+            Serialization.Write(option, inner);
             inner.Node.Result = inner.Node.Result.IsUnknown ? option : inner.Node.Result;
 
             return option;

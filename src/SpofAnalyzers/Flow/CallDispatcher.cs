@@ -15,9 +15,13 @@ internal sealed class CallDispatcher(CallGraph graph)
     {
         if (call.Kind == CallKind.Construction)
         {
-            return call.DeclaringType is { IsSource: true } type
-                ? Construct(call, type, scope)
-                : LibraryCalls.Evaluate(call, scope);
+            if (call.DeclaringType is not { IsSource: true } type)
+            {
+                return LibraryCalls.Evaluate(call, scope);
+            }
+
+            var instance = Construct(call, type, scope);
+            return (Value?)Serialization.ExecuteResult(instance, scope) ?? instance;
         }
 
         if (call is { Method.MethodKind: MethodKind.Constructor, DeclaringType: { IsSource: true } owner })
@@ -58,7 +62,7 @@ internal sealed class CallDispatcher(CallGraph graph)
     }
 
     /// <summary>Creates an object of a source class with its parameterless constructor, or with given arguments.</summary>
-    public Value Construct(Call call, ClosedType type, CallScope scope)
+    public Instance Construct(Call call, ClosedType type, CallScope scope)
     {
         var instance = scope.Allocate(call, type, isExact: true);
         var constructors = ((INamedTypeSymbol)type.Symbol).InstanceConstructors;
@@ -346,7 +350,8 @@ internal sealed class CallDispatcher(CallGraph graph)
         return callee.Result;
     }
 
-    private static ValueList<Value> BindArguments(Call call, IMethodSymbol method)
+    /// <summary>Returns the values of the parameters of a method, in their order.</summary>
+    public static ValueList<Value> BindArguments(Call call, IMethodSymbol method)
     {
         var offset = method.IsExtensionMethod ? 1 : 0;
         return new(

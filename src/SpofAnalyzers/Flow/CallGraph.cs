@@ -38,6 +38,7 @@ internal sealed class CallGraph
         Intrinsics =
         [
             new TaskIntrinsics(),
+            new CompletionIntrinsics(),
             new ResultIntrinsics(),
             new ConfigurationIntrinsics(),
             new RequestIntrinsics(),

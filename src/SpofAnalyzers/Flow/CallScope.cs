@@ -6,6 +6,9 @@ namespace SpofAnalyzers.Flow;
 /// <param name="Location">The source location of the edges.</param>
 internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Location)
 {
+    /// <summary>The <see cref="Iteration"/> of code that runs after a failure. Its objects differ from those of the normal pass.</summary>
+    public const int AfterFailure = -1;
+
     /// <summary>The list that receives edges; null to evaluate code without attributing its calls to the caller.</summary>
     public List<CallEdge>? Edges { get; init; } = Node.Edges;
 
@@ -100,6 +103,7 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
             {
                 IsExact = isExact,
                 IsSingleton = Graph.IsCreatingSingleton,
+                IsFailureResult = Iteration == AfterFailure,
                 Creator = Node,
                 CreationCondition = IsStartup ? FullCondition : Graph.ServiceCondition,
             });

@@ -14,6 +14,7 @@ internal sealed class Controllers(WebApplicationModel web)
 
     private readonly CallGraph _graph = web.Graph;
     private readonly MvcFilters _filters = new(web.Graph, MvcFilters.ActionMethods);
+    private readonly ModelBinding _binding = new(web.Graph);
     private readonly ConventionalRoutes _conventional = new(web);
 
     /// <summary>A token transformer nearly always produces kebab case.</summary>
@@ -100,6 +101,7 @@ internal sealed class Controllers(WebApplicationModel web)
             var scope = _graph.CreateScope(action.Method.GetSyntax());
             var controller = Handlers.Create(type, scope);
             Handlers.Call(controller, action, scope);
+            _binding.AddTo(scope, action);
             _filters.AddTo(scope, controller, attributes);
             yield return web.CreateEndpoint(EntryCategory.Route, route, scope, routeMapping, attributes);
         }

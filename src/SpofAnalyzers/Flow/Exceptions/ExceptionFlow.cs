@@ -55,6 +55,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
         var isComplete = _depth < InterpreterLimits.CallDepth && new BodyInterpreter(graph, node, scenario).TryEvaluate();
         _depth--;
         scenario.UnknownReason ??= isComplete ? null : "the program's call graph exceeds the analysis limit";
+        FailureCauses.Attribute(node.Context!.Body.Graph, scenario);
         return _outcomes[key] = [.. Classify(node, scenario).Where(outcome => !outcome.Condition.IsFalse)];
     }
 
@@ -133,7 +134,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
     private static Value GetFallback(IEnumerable<Option> exits) =>
         exits.Select(exit => exit.Value).Distinct().ToList() switch
         {
-            [Constant or EnumMember] only => only[0],
+            [Constant or EnumMember or Instance { IsEmptyFallback: true }] only => only[0],
             [
                 Instance { Type.IsSource: true, IsPlaceholder: false, IsPinned: false }
                 or Instance { Type.Symbol.IsTupleType: true },
@@ -199,7 +200,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
         var summary = _summaries[node];
         var since = summary.UpdatedAt;
         summary.UpdatedAt = _version;
-        foreach (var edge in node.Edges.FindAll(edge => (edge.Callee is null ? 0 : _summaries[edge.Callee].ChangedAt) > since))
+        foreach (var edge in node.Edges.FindAll(edge => GetLastChange(edge) > since))
         {
             foreach (var (outage, details) in GetOutagesAt(edge, since).ToList())
             {
@@ -214,6 +215,10 @@ internal sealed class ExceptionFlow(CallGraph graph)
             }
         }
     }
+
+    /// <summary>Returns the version of the last change behind an edge. A failure pass can add edges to callees that are not solved.</summary>
+    private int GetLastChange(CallEdge edge) =>
+        edge.Callee is { } callee && _summaries.TryGetValue(callee, out var summary) ? summary.ChangedAt : 0;
 
     private void Add(CallNode node, Outage outage, OutageDetails details, Outcome outcome)
     {
@@ -355,6 +360,15 @@ internal sealed class ExceptionFlow(CallGraph graph)
         }
 
         var operation = edge.Point?.Operation;
+        if (
+            operation is IInvocationOperation
+            {
+                TargetMethod: { ContainingType.Name: nameof(Parallel), ReturnType.Name: not nameof(Task) }
+            }
+        )
+        {
+            return ExceptionTypes.Aggregate(exception, graph);
+        }
 
         // An unbound method that returns no task can have the suffix "Async", as the rules of a validator do.
         var defers =

@@ -37,6 +37,13 @@ internal static class ExceptionTypes
         return new(new(types), IsOutage: true);
     }
 
+    /// <summary>Wraps an exception as a blocking wait or a parallel loop does.</summary>
+    public static Thrown Aggregate(Thrown inner, CallGraph graph) =>
+        inner with
+        {
+            Types = new([graph.Types.GetByName("System.AggregateException")]),
+        };
+
     /// <summary>Returns whether a handler or a type test matches an exception; null if that is unknown.</summary>
     public static bool? IsInstanceOf(Thrown thrown, ClosedType? type, CallGraph graph)
     {

@@ -40,22 +40,72 @@ internal sealed class FailureCauses
     /// <summary>Updates the error exits of a completed failure pass with their causes.</summary>
     public static void Attribute(ControlFlowGraph graph, FailureScenario scenario)
     {
+        if (scenario.Exits.Count > 1 && scenario.IsRepeated)
+        {
+            AssumeLastAttempt(graph, scenario);
+        }
+
         FailureCauses? causes = null;
         for (var index = 0; index < scenario.Exits.Count; index++)
         {
             var exit = scenario.Exits[index];
-            if (exit.Value is Thrown { IsOutage: false } or ErrorValue)
+            if (exit.Value.GetOptions().Any(option => option.Value is Thrown { IsOutage: false } or ErrorValue))
             {
-                var isCaused = (causes ??= new(graph, scenario)).IsCaused(scenario.ExitBlocks[index]);
-                Value value = exit.Value is Thrown thrown
-                    ? thrown with
-                    {
-                        IsCausedByOutage = isCaused,
-                    }
-                    : new ErrorValue(isCaused);
-                scenario.Exits[index] = exit with { Value = value };
+                causes ??= new(graph, scenario);
+                var isCaused = causes.GetOrigins(exit.Block).Any(causes.IsCaused);
+                scenario.Exits[index] = exit with { Value = exit.Value.Map(option => WithCause(option, isCaused)) };
             }
         }
+    }
+
+    /// <summary>
+    /// Removes the exits of a retry loop that continue. The outage lasts, so a handler that gives up after some attempts does
+    /// give up, before the loop ends by itself.
+    /// </summary>
+    private static void AssumeLastAttempt(ControlFlowGraph graph, FailureScenario scenario)
+    {
+        var counters = scenario
+            .Reached.SelectMany(block => block.Operations.Append(block.BranchValue))
+            .SelectMany(operation => operation.DescendantsAndSelf())
+            .Select(operation => GetVariable((operation as IIncrementOrDecrementOperation)?.Target))
+            .OfType<ILocalSymbol>();
+        HashSet<object> variables = [.. counters];
+        var causes = new FailureCauses(graph, scenario);
+        var givesUp = scenario.Exits.Exists(exit =>
+            exit.Value is Thrown { IsCausedByOutage: true }
+            && !causes._reachedOnSuccess.Contains(exit.Block)
+            && causes
+                .FindGuards(exit.Block)
+                .Append(exit.Block.BranchValue)
+                .Any(guard => IsHandlerCode(guard) && causes.Reads(guard, variables))
+        );
+        scenario.Exits.RemoveAll(exit => givesUp && !ResultIntrinsics.IsError(exit.Value));
+    }
+
+    private static bool IsHandlerCode(IOperation? guard) =>
+        guard is IBinaryOperation && guard.Syntax.FirstAncestorOrSelf<CatchClauseSyntax>() is not null;
+
+    private static Value WithCause(Value exit, bool isCaused) =>
+        exit switch
+        {
+            Thrown { IsOutage: false } thrown => thrown with { IsCausedByOutage = isCaused },
+            ErrorValue => new ErrorValue(isCaused),
+            _ => exit,
+        };
+
+    /// <summary>Returns an exit, and the branches of the conditional expression whose value it returns.</summary>
+    private IEnumerable<BasicBlock> GetOrigins(BasicBlock exit)
+    {
+        var captures = exit
+            .BranchValue.DescendantsAndSelf()
+            .OfType<IFlowCaptureReferenceOperation>()
+            .Select(capture => capture.Id)
+            .ToList();
+        return _scenario
+            .Reached.Where(block =>
+                block.Operations.OfType<IFlowCaptureOperation>().Any(capture => captures.Contains(capture.Id))
+            )
+            .Prepend(exit);
     }
 
     private bool IsCaused(BasicBlock exit)
@@ -113,7 +163,7 @@ internal sealed class FailureCauses
             ),
             IInvocationOperation call
                 when BodyInterpreter.IsInsertion(call.TargetMethod.Name) || call.TargetMethod.Name == "AddRange" => (
-                GetVariable(call.Instance),
+                GetOwner(call.Instance),
                 null
             ),
             _ => default((object?, IOperation?)),
@@ -161,6 +211,10 @@ internal sealed class FailureCauses
             IDeclarationExpressionOperation declaration => GetVariable(declaration.Expression),
             _ => null,
         };
+
+    /// <summary>Returns the variable that holds an object, or the one from which its members lead to it.</summary>
+    private static object? GetOwner(IOperation? operation) =>
+        GetVariable(operation) ?? (operation is IMemberReferenceOperation member ? GetOwner(member.Instance) : null);
 
     private static IEnumerable<BasicBlock> GetSuccessors(BasicBlock block) =>
         new[] { block.ConditionalSuccessor?.Destination, block.FallThroughSuccessor?.Destination }.OfType<BasicBlock>();

@@ -6,6 +6,9 @@ internal sealed partial class BodyInterpreter
     /// <summary>True in the lambda of <c>ContinueWith</c>. Elsewhere, a task that will fail may still be running.</summary>
     private bool _isContinuation;
 
+    /// <summary>The number of bodies that have passed a failed task on to this one.</summary>
+    private int _nesting;
+
     /// <summary>Returns true for a method that makes a collection non-empty.</summary>
     public static bool IsInsertion(string method) => method is "Add" or "AddLast" or "TryAdd" or "Enqueue" or "Push";
 
@@ -42,10 +45,17 @@ internal sealed partial class BodyInterpreter
             case { Receiver: Instance { Elements: not null } collection, Arguments.IsEmpty: true }
                 when _state[collection] == FailureCounts.Positive:
                 return ReadSize(collection, call.Name);
+            case { Receiver: Instance { IsEmptyFallback: true } collection } when _state[collection].IsUnknown:
+                return ReadEmpty(call);
             case { Receiver: Constant { Content: string text }, Name: nameof(string.Length) }:
                 return new Constant(text.Length);
             case { Name: nameof(Array.Empty), DeclaringType.Name: nameof(Array) or nameof(Enumerable) }:
-                return Instance.CreateSequence(Enumerable.Empty<Value>());
+                return new Instance(Type: null)
+                {
+                    Elements = [],
+                    IsExact = true,
+                    IsFailureResult = true,
+                };
             default:
                 return null;
         }
@@ -66,31 +76,88 @@ internal sealed partial class BodyInterpreter
         };
     }
 
+    private Value? ReadEmpty(Call call) =>
+        call.Name switch
+        {
+            nameof(List<>.Count) or nameof(Array.Length) => new Constant(0),
+            nameof(Enumerable.First) or nameof(Enumerable.Single) or nameof(Enumerable.Last) => ApplyEffect(
+                new Thrown(new([_graph.Types.GetByName("System.InvalidOperationException")]), IsOutage: false)
+            ),
+            _ => null,
+        };
+
     /// <summary>Evaluates the lambda of <c>ContinueWith</c> on a failed task. Returns null if only some of its paths fail.</summary>
     private Value? RunContinuation(Faulted task, Closure continuation)
     {
-        var context = new CallingContext(continuation.Body, continuation.This, continuation.Types, new ValueList<Value>([task]));
-        var state = FlowState.Empty.Set(continuation.Method.Parameters[0], task);
-        var scenario = new FailureScenario(
-            new(continuation.Body.Graph.Blocks[0], state, continuation.Body.Graph.OriginalOperation),
-            task,
-            _ => null
-        );
-        var isComplete = new BodyInterpreter(_graph, new(0, context), scenario)
-        {
-            _hasFailed = true,
-            _isContinuation = true,
-        }.TryEvaluate();
         _scenario!.IsContinued = true;
-        if (
-            !isComplete
-            || scenario.UnknownReason is not null
-            || scenario.Exits.Select(exit => exit.Value is Thrown).Distinct().ToList() is not [var throws]
-        )
+        var context = new CallingContext(continuation.Body, continuation.This, continuation.Types, new ValueList<Value>([task]));
+        var result = RunWithFailedTask(task, context, isContinuation: true);
+        return result is Thrown ? task : result;
+    }
+
+    /// <summary>Evaluates a call that can handle the failed task that it receives. Returns null if its effect is unknown.</summary>
+    private Value? HandOver(Faulted task, Call call, MethodBody? callee)
+    {
+        if (callee is not { Method: { } method })
+        {
+            var isDiscarded = call.Name == nameof(Task.ContinueWith) && call.Syntax.Parent is ExpressionStatementSyntax;
+            return isDiscarded ? task : null;
+        }
+
+        if (MemberLookup.IsOverridable(method))
         {
             return null;
         }
 
-        return throws ? task : Union.Create(scenario.Exits);
+        var context = new CallingContext(
+            callee,
+            call.Receiver ?? Value.Unknown,
+            null,
+            CallDispatcher.BindArguments(call, method)
+        );
+        var result = RunWithFailedTask(task, context, isContinuation: false);
+        if (result is Thrown thrown)
+        {
+            return ApplyEffect(callee.DefersExceptions ? new Faulted(thrown) : thrown);
+        }
+
+        // The caller has passed on its task, which a worker does not wait for.
+        if (result is not null && method.ReturnsVoid)
+        {
+            Discard(task);
+        }
+
+        return result;
+    }
+
+    /// <summary>Runs a failure pass over a whole body. Returns its exception or its result; null if it can end in both ways.</summary>
+    private Value? RunWithFailedTask(Faulted task, CallingContext context, bool isContinuation)
+    {
+        if (_nesting >= InterpreterLimits.Recursion)
+        {
+            return null;
+        }
+
+        var graph = context.Body.Graph;
+        var scenario = new FailureScenario(new(graph.Blocks[0], CreateEntryState(context), graph.OriginalOperation), task, _ =>
+            null
+        );
+        var interpreter = new BodyInterpreter(_graph, new(0, context), scenario)
+        {
+            _hasFailed = true,
+            _isContinuation = isContinuation,
+            _nesting = _nesting + 1,
+        };
+        if (!interpreter.TryEvaluate() || scenario.UnknownReason is not null)
+        {
+            return null;
+        }
+
+        return scenario.Exits.Select(exit => exit.Value is Thrown).Distinct().ToList() switch
+        {
+            [true] => scenario.Exits[0].Value,
+            [false] => Union.Create(scenario.Exits.Select(exit => new Option(exit.Value, exit.Condition))),
+            _ => null,
+        };
     }
 }

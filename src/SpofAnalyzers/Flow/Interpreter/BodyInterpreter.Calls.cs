@@ -10,7 +10,7 @@ internal sealed partial class BodyInterpreter
             Condition = _scenario is null ? _state.Condition : Condition.True,
             StartupCondition = _scenario is null ? _context.StartupCondition : null,
             IsConditional = _body.IsConditional(_block),
-            Iteration = _iteration,
+            Iteration = _hasFailed ? CallScope.AfterFailure : _iteration,
             Point = new(_block, _blockState, operation),
         };
 

@@ -106,7 +106,7 @@ internal sealed partial class BodyInterpreter
             }
         }
 
-        _scenario!.AddExit(thrown, state.Condition, _block);
+        _scenario!.Exits.Add(new(thrown, state.Condition, _block));
     }
 
     /// <summary>Returns true if a handler supplies a value, as opposed to only logging the failure or waiting.</summary>
@@ -174,7 +174,7 @@ internal sealed partial class BodyInterpreter
         var isCaused = IsHandlingOutage(state, block);
         if (_node.StartsHost && state[HostStartedKey].IsUnknown && !IsAfterHostStart())
         {
-            _scenario!.AddExit(new ErrorValue(isCaused), state.Condition, block);
+            _scenario!.Exits.Add(new(new ErrorValue(isCaused), state.Condition, block));
             return;
         }
 
@@ -182,7 +182,7 @@ internal sealed partial class BodyInterpreter
         foreach (var (outcome, condition) in outcomes)
         {
             var result = outcome is ErrorValue && isCaused ? new ErrorValue(IsCausedByOutage: true) : outcome;
-            _scenario!.AddExit(result, state.Condition.And(condition), block);
+            _scenario!.Exits.Add(new(result, state.Condition.And(condition), block));
         }
     }
 
@@ -266,6 +266,11 @@ internal sealed partial class BodyInterpreter
             : call.Method!.ReturnsVoid || callee.Graph.Blocks.Any(callee.HasHandlers);
         if (mayHandle)
         {
+            if (HandOver(faulted, call, callee) is { } result)
+            {
+                return result;
+            }
+
             _scenario!.UnknownReason = "the failed task is passed to other code, whose effect is unknown";
             return Value.Unknown;
         }
@@ -277,12 +282,7 @@ internal sealed partial class BodyInterpreter
 
         // Blocking on a task wraps its exception. An awaiter and a ValueTask do not.
         var wraps = call is { Name: "Result" or nameof(Task.Wait) or nameof(Task.WaitAll), DeclaringType.Name: nameof(Task) };
-        _thrown = wraps
-            ? faulted.Exception with
-            {
-                Types = new([_graph.Types.GetByName("System.AggregateException")]),
-            }
-            : faulted.Exception;
+        _thrown = wraps ? ExceptionTypes.Aggregate(faulted.Exception, _graph) : faulted.Exception;
         return Value.Unknown;
     }
 }

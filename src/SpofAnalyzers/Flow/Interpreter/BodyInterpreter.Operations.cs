@@ -278,8 +278,8 @@ internal sealed partial class BodyInterpreter
             BinaryOperatorKind.Equals => Operators.TestEqual(left, right).Simplify(),
             BinaryOperatorKind.NotEquals => Operators.TestEqual(left, right).Not().Simplify(),
             BinaryOperatorKind.Add when binary.Type?.SpecialType == SpecialType.System_String => TextIntrinsics.Concat([
-                TextIntrinsics.ToPart(left, binary.LeftOperand.Syntax),
-                TextIntrinsics.ToPart(right, binary.RightOperand.Syntax),
+                FormatPart(left, binary.LeftOperand),
+                FormatPart(right, binary.RightOperand),
             ]),
             BinaryOperatorKind.And when binary.Type?.SpecialType == SpecialType.System_Boolean => Test.From(left)
                 .And(Test.From(right))
@@ -302,9 +302,20 @@ internal sealed partial class BodyInterpreter
         part switch
         {
             IInterpolatedStringTextOperation text => Evaluate(text.Text),
-            IInterpolationOperation hole => TextIntrinsics.ToPart(Evaluate(hole.Expression), hole.Expression.Syntax),
+            IInterpolationOperation hole => FormatPart(Evaluate(hole.Expression), hole.Expression),
             _ => EvaluateChildren(part),
         };
+
+    /// <summary>Converts an operand to a part of a string, which calls <c>ToString</c> on an object.</summary>
+    private Value FormatPart(Value value, IOperation operand)
+    {
+        if (value is Instance { Type: { IsSource: true } type } && MemberLookup.FindByName(type, nameof(ToString)).Any())
+        {
+            value = Dispatch(operand, new(CallKind.Method, nameof(ToString), operand.Syntax) { Receiver = value });
+        }
+
+        return TextIntrinsics.ToPart(value, operand.Syntax);
+    }
 
     private Instance Allocate(IOperation operation) =>
         CreateScope(operation, edges: null)

@@ -49,7 +49,7 @@ internal sealed partial class BodyInterpreter
         worklist.Post(
             -1,
             start,
-            _scenario is null ? CreateEntryState() : _scenario.Start.State with { Condition = Condition.True }
+            _scenario is null ? CreateEntryState(_context) : _scenario.Start.State with { Condition = Condition.True }
         );
         try
         {
@@ -75,19 +75,23 @@ internal sealed partial class BodyInterpreter
                 or ForStatementSyntax
                 or CommonForEachStatementSyntax;
 
-    private FlowState CreateEntryState()
+    private static FlowState CreateEntryState(CallingContext context)
     {
         var state = FlowState.Empty;
-        foreach (var (variable, value) in _context.Captures)
+        foreach (var (variable, value) in context.Captures)
         {
             state = state.Set(variable, value);
         }
 
         foreach (
-            var parameter in (_body.Method?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty).Take(_context.Arguments.Count)
+            var parameter in (context.Body.Method?.Parameters ?? ImmutableArray<IParameterSymbol>.Empty).Take(
+                context.Arguments.Count
+            )
         )
         {
-            state = _body.Captured.IsShared(parameter) ? state : state.Set(parameter, _context.Arguments[parameter.Ordinal]);
+            state = context.Body.Captured.IsShared(parameter)
+                ? state
+                : state.Set(parameter, context.Arguments[parameter.Ordinal]);
         }
 
         return state;

@@ -103,7 +103,6 @@ internal sealed class ClientIntrinsics : IIntrinsic
         }
 
         AddAliases(call, scope);
-        Serialization.RunNestedQueries(call, scope);
         if (
             table.FindCreatedBy(call) is [var first, ..] declared
             && !(first.Server.IsWeb && first.Calls.Count > 0 && table.FindCalledBy(call.Syntax).Count > 0)
@@ -126,7 +125,9 @@ internal sealed class ClientIntrinsics : IIntrinsic
             return CallServer(call, new(called), scope);
         }
 
-        return EvaluateCompiledQuery(call, scope) ?? PassClient(call, scope);
+        return Serialization.TryWriteArguments(call, scope)
+            ? null
+            : EvaluateCompiledQuery(call, scope) ?? PassClient(call, scope);
     }
 
     private static bool HasLibraryBaseClass(ClosedType type) =>

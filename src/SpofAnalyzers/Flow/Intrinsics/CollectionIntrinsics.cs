@@ -80,8 +80,12 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             collection.IsSingleton
             && elements.TrueForAll(element => element.Value is TypeValue or Function or Instance { IsSingleton: true });
         return collection.Type is null
-            || (elements.Count > 0 && (scope.IsStartup || isRegistry || collection.Type.Symbol.TypeKind == TypeKind.Array));
+            || (elements.Count > 0 && (scope.IsStartup || isRegistry || HasFixedSize(collection.Type)));
     }
+
+    /// <summary>An interface is the type of a collection only where a collection expression has created it.</summary>
+    private static bool HasFixedSize(ClosedType type) =>
+        type.Symbol.TypeKind == TypeKind.Array || type.Name is "IEnumerable" or "IReadOnlyCollection" or "IReadOnlyList";
 
     private static bool IsCollection(ClosedType? type) =>
         type is { IsSystem: true, Arguments.IsEmpty: false } && type.FindLibraryType(nameof(IEnumerable<>)) is not null;

@@ -9,6 +9,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
             TypeValue type => EvaluateOnType(type.Type, call, scope),
             AssemblyValue assembly => EvaluateOnAssembly(assembly, call, scope),
             MethodValue method => EvaluateOnMethod(method, call, scope),
+            Closure when call.Name == nameof(System.Linq.Expressions.LambdaExpression.Compile) => call.Receiver,
             _ when call.Name == nameof(GetType) && call.Arguments.IsEmpty => GetRuntimeType(call),
             _ => EvaluateOnUnknown(call, scope),
         };

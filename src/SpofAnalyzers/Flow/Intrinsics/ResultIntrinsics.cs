@@ -65,7 +65,8 @@ internal sealed class ResultIntrinsics : IIntrinsic
     /// <summary>Returns true if assigning a value to a member marks a response or result as failed.</summary>
     public static bool IsErrorMember(string name, Value value) =>
         (value == Value.False && SuccessMembers.Contains(name) && name != "IsValid")
-        || (name is "StatusCode" or "Status" && IsErrorStatus(value));
+        || (name is "StatusCode" or "Status" && IsErrorStatus(value))
+        || (name == "Result" && value is ErrorValue);
 
     public Value? Evaluate(Call call, CallScope scope)
     {
@@ -171,6 +172,7 @@ internal sealed class ResultIntrinsics : IIntrinsic
             "Throw" when call.ReceiverType?.Name == "ExceptionDispatchInfo" => CreateException(),
             "ThrowError" => CreateException(),
             "Exit" or "FailFast" when call.ReceiverType?.Name == "Environment" => new ErrorValue(IsCausedByOutage: false),
+            "Abort" when call.ReceiverType?.Name == "HttpContext" => new ErrorValue(IsCausedByOutage: false),
             "StopApplication" or "AddModelError" or "SendErrorsAsync" => new ErrorValue(IsCausedByOutage: false),
             _ => null,
         };

@@ -1,38 +1,51 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>A serializer runs the queries in the object that it writes.</summary>
+/// <summary>The code that runs when a response is written: queries, property getters and the methods of result classes.</summary>
 internal static class Serialization
 {
-    /// <summary>Methods and classes of ASP.NET Core and of JSON libraries that write their argument.</summary>
-    private static readonly HashSet<string> Writers =
-    [
-        "Ok",
-        "Json",
-        "View",
-        "ObjectResult",
-        "OkObjectResult",
-        "JsonResult",
-        "Serialize",
-        "SerializeObject",
-        "WriteAsJsonAsync",
-    ];
+    /// <summary>Methods and classes of ASP.NET Core whose argument is written after the handler has returned.</summary>
+    private static readonly HashSet<string> Results = ["Ok", "Json", "View", "ObjectResult", "OkObjectResult", "JsonResult"];
 
-    /// <summary>Runs the queries in the members of the arguments, if a call serializes them.</summary>
-    public static void RunNestedQueries(Call call, CallScope scope)
+    /// <summary>Methods of JSON libraries that write their argument at once.</summary>
+    private static readonly HashSet<string> Writers = ["Serialize", "SerializeObject", "WriteAsJsonAsync"];
+
+    /// <summary>Serializes the arguments of a call that writes them. Returns false for any other call.</summary>
+    public static bool TryWriteArguments(Call call, CallScope scope)
     {
-        if (Writers.Contains(call.Name))
+        var isDeferred = Results.Contains(call.Name);
+        if (call.Kind is not (CallKind.Method or CallKind.Construction) || !(isDeferred || Writers.Contains(call.Name)))
         {
-            foreach (var argument in call.Values.OfType<Instance>().Where(instance => instance.Connection is null))
-            {
-                RunQueries(argument, scope);
-            }
+            return false;
         }
+
+        // The handlers around the call have ended before a result is written.
+        var writer = isDeferred ? scope with { Point = null } : scope;
+        foreach (var argument in call.Values)
+        {
+            Write(argument, writer);
+        }
+
+        return true;
     }
 
-    /// <summary>Adds a remote call for a value that is a query, and for each query in its members.</summary>
-    public static void RunQueries(Value value, CallScope scope) => RunQueries(value, scope, InterpreterLimits.ObjectDepth);
+    /// <summary>Runs a value that is a query, and the queries and getters of its members.</summary>
+    public static void Write(Value value, CallScope scope) => Write(value, scope.AsCallback(), InterpreterLimits.ObjectDepth);
 
-    private static void RunQueries(Value value, CallScope scope, int depth)
+    /// <summary>Runs a new object of a source class if it is a response. Returns the error if it always writes an error status.</summary>
+    public static ErrorValue? ExecuteResult(Instance instance, CallScope scope)
+    {
+        if ((instance.Type!.FindLibraryType("IResult") ?? instance.Type.FindLibraryType("IActionResult")) is null)
+        {
+            return null;
+        }
+
+        var framework = scope.AsCallback() with { Point = null };
+        string[] methods = ["ExecuteAsync", "ExecuteResultAsync", "ExecuteResult"];
+        var results = Array.ConvertAll(methods, name => framework.CallByName(instance, name));
+        return results.OfType<Aborted>().Select(aborted => aborted.Outcome).OfType<ErrorValue>().FirstOrDefault();
+    }
+
+    private static void Write(Value value, CallScope scope, int depth)
     {
         foreach (var (option, condition) in value.GetOptions())
         {
@@ -42,13 +55,38 @@ internal static class Serialization
             }
             else if (option is Instance { Connection: null, IsPinned: false } data && depth > 0)
             {
-                foreach (var content in data.Contents)
-                {
-                    RunQueries(content, scope.When(condition), depth - 1);
-                }
+                WriteMembers(data, scope.When(condition), depth - 1);
             }
         }
     }
+
+    private static void WriteMembers(Instance data, CallScope scope, int depth)
+    {
+        var contents = data.Contents.ToList();
+        contents.ForEach(content => Write(content, scope, depth));
+
+        // Only an object that holds a service or a client has getters that are worth binding.
+        var holdsService = contents
+            .SelectMany(content => content.GetOptions())
+            .Any(option => option.Value is Instance { IsPinned: true } or Instance { Connection: not null });
+        if (holdsService && data.Type is { IsSource: true } type)
+        {
+            foreach (var getter in MemberLookup.GetMethods(type).Where(candidate => IsSerialized(candidate.Method)))
+            {
+                Write(scope.CallMethod(data, getter), scope, depth);
+            }
+        }
+    }
+
+    private static bool IsSerialized(IMethodSymbol method) =>
+        method
+            is {
+                MethodKind: MethodKind.PropertyGet,
+                DeclaredAccessibility: Accessibility.Public,
+                IsStatic: false,
+                Parameters.IsEmpty: true
+            }
+        && !method.AssociatedSymbol!.GetAttributes().Any(attribute => attribute.Is("JsonIgnore"));
 
     private static bool IsSequence(ClosedType type) =>
         type.Supertypes.Any(supertype => supertype.Name is "IEnumerable" or "IAsyncEnumerable");

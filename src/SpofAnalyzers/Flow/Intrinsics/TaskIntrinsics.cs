@@ -53,6 +53,7 @@ internal sealed class TaskIntrinsics : IIntrinsic
             (CallKind.Construction, "Lazy" or "AsyncLazy") when call.Callback is { } factory => CreateLazy(factory, call, scope),
             (CallKind.Get, "Value" or "Task") when call.Receiver is Instance { Type.Name: "Lazy" or "AsyncLazy" } lazy =>
                 ReadLazy(lazy, scope),
+            (CallKind.Method, "OnCompleted") when owner == "HttpResponse" => RunInBackground(call, scope),
             (CallKind.Construction, "Timer" or "Thread") or (CallKind.Method, "QueueUserWorkItem") => RunInBackground(
                 call,
                 scope

@@ -3,10 +3,13 @@ namespace SpofAnalyzers.Flow;
 /// <summary>The options pattern: which sections and callbacks fill an options class.</summary>
 internal sealed class OptionsResolver(CallGraph graph)
 {
-    private static readonly HashSet<string> Accessors = ["IOptions", "IOptionsSnapshot", "IOptionsMonitor"];
+    /// <summary>The accessor that creates the options again for each request.</summary>
+    private const string Snapshot = "IOptionsSnapshot";
+
+    private static readonly HashSet<string> Accessors = ["IOptions", Snapshot, "IOptionsMonitor"];
 
     private readonly List<(ClosedType Type, string Name, Call Call)> _steps = [];
-    private readonly Dictionary<(ClosedType, string), Value> _options = [];
+    private readonly Dictionary<(ClosedType, string), CallNode> _options = [];
     private readonly Dictionary<(ClosedType, Setting), Instance> _bound = [];
 
     public static bool IsAccessor(ClosedType type) =>
@@ -56,27 +59,44 @@ internal sealed class OptionsResolver(CallGraph graph)
 
         var type = accessor.Arguments[0];
         var name = call.Name == "Get" ? call[0] : new Constant("");
-        return name.Map(option => type.IsSource && option.AsString is { } text ? Get(type, text, scope.Location) : Value.Unknown);
-    }
-
-    private Value Get(ClosedType type, string name, SyntaxNode location)
-    {
-        if (_options.TryGetValue((type, name), out var known))
+        var creator = scope.AsCallback();
+        if (accessor.Name != Snapshot)
         {
-            return known;
+            creator = creator.LimitTo(Need.Start, "it is used only when the options are first created");
         }
 
+        return name.Map(option => type.IsSource && option.AsString is { } text ? Get(type, text, creator) : Value.Unknown);
+    }
+
+    /// <summary>Returns the options of a name, and adds an edge to the code that fills them.</summary>
+    private Value Get(ClosedType type, string name, CallScope caller)
+    {
+        if (!_options.TryGetValue((type, name), out var node))
+        {
+            var scope = graph.CreateScope(caller.Location) with { StartupCondition = Condition.True };
+            _options[(type, name)] = node = scope.Node;
+            node.Result = Create(type, name, scope);
+        }
+
+        if (node.Edges.Count > 0)
+        {
+            caller.AddEdge(node);
+        }
+
+        return node.Result;
+    }
+
+    private Value Create(ClosedType type, string name, CallScope scope)
+    {
         // Code that was not evaluated can configure the class, so its defaults prove nothing.
         var steps = _steps.FindAll(step => step.Type == type && step.Name == name);
-        _options[(type, name)] = Value.Unknown;
         var setups = graph.Types.GetHandlers("IConfigureOptions", type).Where(_ => name.Length == 0).ToList();
         if (steps.Count == 0 && setups.Count == 0)
         {
             return Value.Unknown;
         }
 
-        var scope = graph.CreateScope(location) with { StartupCondition = Condition.True };
-        var options = (Instance)graph.Dispatcher.Construct(new(CallKind.Construction, type.Name, location), type, scope);
+        var options = graph.Dispatcher.Construct(new(CallKind.Construction, type.Name, scope.Location), type, scope);
         options.IsPinned = true;
         var isPostConfigure = steps.ToLookup(step => step.Call.Name == "PostConfigure", step => step.Call);
         ApplyAll(isPostConfigure[false], options, scope);
@@ -88,7 +108,7 @@ internal sealed class OptionsResolver(CallGraph graph)
         }
 
         ApplyAll(isPostConfigure[true], options, scope);
-        return _options[(type, name)] = options;
+        return options;
     }
 
     private static void ApplyAll(IEnumerable<Call> calls, Instance options, CallScope scope)

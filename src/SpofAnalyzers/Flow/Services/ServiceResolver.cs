@@ -151,7 +151,7 @@ internal sealed class ServiceResolver(CallGraph graph)
             Method = constructor,
             Arguments = Call.CreateArguments([.. arguments]),
         };
-        var instance = (Instance)graph.Dispatcher.Construct(call, type, scope with { Location = location });
+        var instance = graph.Dispatcher.Construct(call, type, scope with { Location = location });
         instance.IsPinned = true;
         graph.ReachedTypes.Add(type.Definition);
         return instance;

@@ -56,7 +56,7 @@ internal static class AttributeValues
             return Value.Unknown;
         }
 
-        var instance = (Instance)scope.Graph.Dispatcher.Construct(call, type, scope);
+        var instance = scope.Graph.Dispatcher.Construct(call, type, scope);
         foreach (var property in call.Arguments.Where(argument => argument.Position < 0))
         {
             instance.Members[property.Name!] = property.Value;

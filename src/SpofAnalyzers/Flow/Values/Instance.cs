@@ -29,7 +29,7 @@ internal sealed record Instance(ClosedType? Type) : Value
     /// <summary>True if a calling context must keep the object apart from others of its type.</summary>
     public bool IsPinned { get; set; }
 
-    /// <summary>True for an object that a method returns after a failure. Its callers see it as that method left it.</summary>
+    /// <summary>True for an object that a method creates or returns after a failure. Its callers see it as that method left it.</summary>
     public bool IsFailureResult { get; set; }
 
     /// <summary>True once library code, which can change its properties, has received the object.</summary>
@@ -55,6 +55,9 @@ internal sealed record Instance(ClosedType? Type) : Value
 
     /// <summary>True if the collection can contain more than <see cref="Elements"/>.</summary>
     public bool HasUnknownElements { get; set; }
+
+    /// <summary>True for an empty collection that stands in for the result of a failed call.</summary>
+    public bool IsEmptyFallback => this is { IsFailureResult: true, Elements: [], HasUnknownElements: false };
 
     /// <summary>The values that were assigned to its fields and properties.</summary>
     public Dictionary<string, Value> Members => _members ??= new(StringComparer.Ordinal);

@@ -1,0 +1,40 @@
+namespace SpofAnalyzers.Flow;
+
+/// <summary>
+/// Passes exceptions from the code that completes a <c>TaskCompletionSource</c> or a channel to the code that waits for it. The
+/// two sides are matched by the type of the result, so the dependency is unknown.
+/// </summary>
+internal sealed class CompletionIntrinsics : IIntrinsic
+{
+    private const string Source = "TaskCompletionSource";
+
+    private readonly Dictionary<(bool IsChannel, ClosedType? Result), CallScope> _producers = [];
+
+    public Value? Evaluate(Call call, CallScope scope)
+    {
+        switch (call.DeclaringType?.Name, call.Name)
+        {
+            case (Source, "SetException" or "TrySetException"):
+            case ("ChannelWriter", "Complete" or "TryComplete") when call.Arguments.Length == 1:
+                if (call[0] is Thrown thrown)
+                {
+                    return new Aborted(thrown);
+                }
+
+                GetProducers(call, scope).AddEdge(scope.Node);
+                return Value.Unknown;
+            case (Source, nameof(Task)):
+            case ("ChannelReader", "ReadAsync" or "ReadAllAsync" or "WaitToReadAsync" or "Completion"):
+                var waiter = scope.AsCallback().LimitTo(Need.Unknown, "it waits for a result that other code supplies");
+                waiter.AddEdge(GetProducers(call, scope).Node);
+                return Value.Unknown;
+            default:
+                return null;
+        }
+    }
+
+    private CallScope GetProducers(Call call, CallScope scope) =>
+        _producers.GetOrAdd((call.DeclaringType!.Name != Source, call.DeclaringType.Arguments.FirstOrDefault()), _ =>
+            scope.Graph.CreateScope(call.Syntax)
+        );
+}
