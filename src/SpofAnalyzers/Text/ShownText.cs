@@ -108,7 +108,7 @@ internal static class ShownText
     private static string Pairs(string text, char separator)
     {
         var shown = new StringBuilder(text.Length);
-        foreach (var piece in text.Split(separator))
+        foreach (var piece in SplitPairs(text, separator))
         {
             shown.Append(shown.Length == 0 ? "" : separator.ToString());
             var equals = piece.IndexOf('=');
@@ -128,6 +128,27 @@ internal static class ShownText
         }
 
         return shown.ToString();
+    }
+
+    /// <summary>Splits a connection string into its pairs. A value in quotes or braces can contain the separator.</summary>
+    private static IEnumerable<string> SplitPairs(string text, char separator)
+    {
+        var start = 0;
+        for (var index = 0; index < text.Length; index++)
+        {
+            if (text[index] == separator)
+            {
+                yield return text.Substring(start, index - start);
+                start = index + 1;
+            }
+            else if (text[index] is '\'' or '"' or '{')
+            {
+                var close = text.IndexOf(text[index] == '{' ? '}' : text[index], index + 1);
+                index = close < 0 ? text.Length : close;
+            }
+        }
+
+        yield return text.Substring(start);
     }
 
     private static bool IsSwitch(string value) =>

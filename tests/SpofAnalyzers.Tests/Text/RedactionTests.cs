@@ -17,6 +17,13 @@ public sealed class RedactionTests
     public void Keys_that_speak_of_a_secret_are_secret(string key) => Assert.True(Redaction.IsSecretKey(key));
 
     [Theory]
+    [InlineData("Host=db;Password='one;two=three';Database=shop")]
+    [InlineData("Host=db;Password=\"one;two;three\";Database=shop")]
+    [InlineData("Host=db;Password={one;two};Database=shop")]
+    public void A_quoted_password_is_masked_with_its_separators(string text) =>
+        Assert.Equal("Host=db;Password=***;Database=shop", ShownText.TextToShow(text, isName: false));
+
+    [Theory]
     [InlineData("DB_HOST")]
     [InlineData("TokenLifetime")]
     [InlineData("TokenEndpoint")]
