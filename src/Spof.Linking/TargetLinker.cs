@@ -293,6 +293,7 @@ internal sealed class TargetLinker(
         overlay.ApplyNodes(graph);
         CountUnboundCalls(graph);
         overlay.ApplyLinks(graph);
+        AddUnresolvedCalls(graph);
         foreach (var project in missing)
         {
             var at = new Evidence(EvidenceLayer.Code, new SourcePosition(project.Path, 1), project.AssemblyName);
@@ -339,6 +340,19 @@ internal sealed class TargetLinker(
                         [at]
                     )
                 );
+            }
+        }
+    }
+
+    /// <summary>Lists an unresolved call of each program that has no dependency in its code. In other programs, the call makes the dependencies of its route unknown.</summary>
+    private static void AddUnresolvedCalls(TargetGraph graph)
+    {
+        foreach (var component in graph.Components)
+        {
+            var unresolved = graph.ProgramOf(component)?.Entries.SelectMany(entry => entry.Unknowns).FirstOrDefault();
+            if (unresolved is not null && !graph.DependenciesOf(component.Id).Any(dependency => !dependency.Code.IsEmpty))
+            {
+                graph.AddUnknown(unresolved with { What = $"the dependencies of '{component.Name}'" });
             }
         }
     }

@@ -10,6 +10,7 @@ internal sealed class ServiceSummaries
     private readonly Dictionary<string, Component> _components;
     private readonly ILookup<string, (Finding Finding, int Position)> _findingsByNode;
     private readonly ILookup<string, Finding> _findingsByService;
+    private readonly ILookup<string, Unknown> _unresolvedCalls;
 
     public ServiceSummaries(Assessment assessment, DeploymentTarget target)
     {
@@ -29,6 +30,12 @@ internal sealed class ServiceSummaries
             .Where(f => f.Level > FindingLevel.None)
             .SelectMany(f => f.Services, (finding, service) => (finding, service.ServiceId))
             .ToLookup(f => f.ServiceId, f => f.finding, StringComparer.Ordinal);
+        _unresolvedCalls = assessment
+            .System.Projects.SelectMany(
+                project => project.Entries.SelectMany(entry => entry.Unknowns),
+                (project, call) => (project.Id, call)
+            )
+            .ToLookup(pair => pair.Id, pair => pair.call, StringComparer.Ordinal);
     }
 
     public DependencyResolver Resolver { get; }
@@ -185,6 +192,12 @@ internal sealed class ServiceSummaries
         if (_components[service.Id] is { Instances.Min: null, CanFail: true })
         {
             yield return "replica count";
+        }
+
+        var unresolved = _components[service.Id].Projects.SelectMany(project => _unresolvedCalls[project]).FirstOrDefault();
+        if (unresolved?.At is { } call)
+        {
+            yield return $"call at {Path.GetFileName(call.Path)}:{call.Line}";
         }
 
         var shared = _findingsByService[service.Id]

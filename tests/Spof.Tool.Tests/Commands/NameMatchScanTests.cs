@@ -58,7 +58,7 @@ public sealed class NameMatchScanTests : IDisposable
     )
     {
         Program(statement);
-        _shop.Write("spof.yml", "gate: { failOn: error, coverage: 75 }");
+        _shop.Write("spof.yml", "gate: { failOn: error, coverage: 100 }");
         var (code, _, error) = await _shop.ScanAsync("--no-cache");
         Assert.True(exitCode == code, error);
     }

@@ -52,6 +52,7 @@ public sealed class RoutesTests : IDisposable
 
         Assert.Contains("has an unresolved call: 'Ledger.BookAsync'", text, StringComparison.Ordinal);
         Assert.Matches("Invalid input: .*spof.catalogue.json:1", error);
+        Assert.Contains("call at Program.cs:2", (await Shop.RunAsync("scan", _shop.Path("src"))).Out, StringComparison.Ordinal);
     }
 
     [Fact]
