@@ -54,16 +54,19 @@ public sealed class LibraryModelTests
         var shop = new Repository()
             .With(
                 "Shop/Shop.csproj",
-                $"""
-                <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
-                  <ItemGroup><PackageReference Include="{package}" Version="1.22.0" /></ItemGroup>
-                </Project>
-                """
+                CreateProject($"""<ItemGroup><PackageReference Include="{package}" Version="1.22.0" /></ItemGroup>""")
             )
             .With("Shop/Program.cs", program ?? ModelsPage.TemporalProgram);
         return isRestored ? shop.WithPackage(Package, "1.22.0", FakeSdk) : shop;
     }
+
+    private static string CreateProject(string content) =>
+        $"""
+            <Project Sdk="Microsoft.NET.Sdk.Web">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              {content}
+            </Project>
+            """;
 
     private static string ReplaceRegistration(string call)
     {
@@ -77,7 +80,7 @@ public sealed class LibraryModelTests
     /// <summary>Lists the technologies that the entry point requires, in alphabetical order.</summary>
     private static string ListRequired(CodeModel model, Func<ProgramEntry, bool> isEntry)
     {
-        var project = model.Projects.Single();
+        var project = model.Projects.Single(candidate => !candidate.Entries.IsEmpty);
         var required = Assert.Single(project.Entries, entry => isEntry(entry)).Needs.Where(need => need.Level == NeedLevel.Hard);
         return string.Join(
             ' ',
@@ -110,6 +113,28 @@ public sealed class LibraryModelTests
         Assert.DoesNotContain(model.Gaps, gap => gap.IsError);
         Assert.Equal("Temporal:Host", FindTemporal(model)?.Address.Key);
         Assert.Equal(new CustomServer("Temporal", ComponentKind.Workload), FindTemporal(model)?.CustomServer);
+        Assert.Equal("temporal", ListRequired(model, IsOrderRoute));
+        Assert.Equal("", ListRequired(model, entry => entry.Name == "GET /version"));
+    }
+
+    [Fact]
+    public async Task A_model_applies_to_a_library_whose_source_is_in_the_solution()
+    {
+        using var shop = new Repository()
+            .With(
+                "Temporalio/Temporalio.csproj",
+                CreateProject("""<PropertyGroup><OutputType>Library</OutputType></PropertyGroup>""")
+            )
+            .With("Temporalio/Sdk.cs", FakeSdk)
+            .With(
+                "Shop/Shop.csproj",
+                CreateProject("""<ItemGroup><ProjectReference Include="../Temporalio/Temporalio.csproj" /></ItemGroup>""")
+            )
+            .With("Shop/Program.cs", ModelsPage.TemporalProgram)
+            .With(Catalogue, ModelsPage.TemporalModel);
+
+        var model = await shop.ReadAsync();
+
         Assert.Equal("temporal", ListRequired(model, IsOrderRoute));
         Assert.Equal("", ListRequired(model, entry => entry.Name == "GET /version"));
     }

@@ -28,7 +28,9 @@ internal static class ConnectionMap
             Address = AddressMap.ToCodeAddress(connection.Address, connection.Server.Text),
             Resilience = ResilienceMap.ToResilience(connection),
             Strength = StrengthOf(connection),
-            Phase = PhaseMap.ToPhase(connection.Phase, kind),
+            Phase = connection.Library is { IsCachedAfterFirstUse: true }
+                ? Phase.Startup
+                : PhaseMap.ToPhase(connection.Phase, kind),
             IsOfOwnEndpoints = connection.IsOfOwnEndpoints,
             Sections = connection.Sections.Count == 0 ? null : [.. connection.Sections],
             IsDirect = connection
@@ -79,7 +81,7 @@ internal static class ConnectionMap
         connection switch
         {
             { Use: not ClientUse.Used } or { Library.Doubt: not null } => Strength.Unknown,
-            { FailsCaller: true } => Strength.Hard,
+            { FailsCaller: true } or { Library.IsCachedAfterFirstUse: true } => Strength.Hard,
             { FailsCaller: false } => Strength.Soft,
             _ => Strength.Unknown,
         };

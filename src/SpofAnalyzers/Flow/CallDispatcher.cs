@@ -30,6 +30,11 @@ internal sealed class CallDispatcher(CallGraph graph)
             return Value.Unknown;
         }
 
+        if (graph.Dependencies.FindModeledSource(call) is { } connection)
+        {
+            return ClientIntrinsics.CallServer(call, connection, scope);
+        }
+
         // An extension block (C# 14) is a nested type without a name.
         var isStaticallyBound =
             call.Method is { IsStatic: true, IsAbstract: false, IsVirtual: false } or { ContainingType.Name: "" };

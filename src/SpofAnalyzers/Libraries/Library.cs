@@ -51,6 +51,9 @@ internal sealed class Library
     /// <summary>True if the library connects while the host starts, so the host cannot start without the server.</summary>
     public bool IsNeededAtStart { get; init; }
 
+    /// <summary>True if only a new instance requires the server, because the library keeps its first response.</summary>
+    public bool IsCachedAfterFirstUse { get; init; }
+
     /// <summary>The vendor whose API the library calls by default. Null if code supplies the address.</summary>
     public Vendor? Vendor { get; init; }
 

@@ -105,6 +105,7 @@ internal static class LibraryReader
             Messages = fields.GetObjects("messages", ReadMessageCall),
             QuorumWords = fields.GetStrings("replicationNames"),
             IsNeededAtStart = fields.GetBoolean("requiredAtStartup"),
+            IsCachedAfterFirstUse = fields.GetBoolean("cachedAfterFirstUse"),
             IsSpared = fields.GetBoolean("degradesOnOutage"),
             Doubt = fields.GetString("unknownStrengthReason"),
             Vendor = fields.GetObject("vendor", ReadVendor),

@@ -5,12 +5,20 @@ public sealed class ExceptionFlowTests
 {
     private const string Helpers = """
         public record Outcome(bool IsSuccess, object? Value);
+        public record Either(Exception? Error) { public T Match<T>(Func<T> ok, Func<T> failed) => Error is null ? ok() : failed(); }
+        public class Status(int code) : IResult { public async Task ExecuteAsync(HttpContext context) => context.Response.StatusCode = code; }
         public static class Help
         {
             public static void Stop(Exception e) => throw new InvalidOperationException("No answer", e);
             public static void Error(Exception e, string text) => Console.WriteLine(text + e);
             public static async Task<Outcome> TryAsync(Func<Task> call) { try { await call(); return new(true, 1); } catch (Exception) { return new(false, null); } }
             public static async Task<string?> OrNullAsync(Func<Task> call) { try { await call(); return "found"; } catch (Exception) { return null; } }
+            public static async Task<Either> EitherAsync(Func<Task> call) { try { await call(); return new Either(null); } catch (Exception e) { return new Either(e); } }
+            public static async Task<List<int>> OrEmptyAsync(Func<Task> call) { try { await call(); return [1]; } catch (Exception) { return []; } }
+            public static void Forget(this Task task) { task.ContinueWith(done => Console.WriteLine(done.Exception), TaskContinuationOptions.OnlyOnFaulted); }
+            public static void Block(this Task task) => task.Wait();
+            public static async Task Ignore(this Task task) { try { await task; } catch (Exception) { } }
+            public static async Task IgnoreBadInput(this Task task) { try { await task; } catch (FormatException) { } }
             public static IEnumerable<int> Rows(Func<Task> call) { call().Wait(); yield return 1; }
         }
         """;
@@ -47,6 +55,27 @@ public sealed class ExceptionFlowTests
             { "return (await Help.OrNullAsync(() => CALL))!.Length;", true },
             { "return await Help.OrNullAsync(() => CALL) ?? \"default\";", false },
             { "try { await CALL; } catch { context.Response.StatusCode = 503; } return 0;", true },
+            { "try { await CALL; } catch { context.Abort(); } return 0;", true },
+            { "try { await CALL; } catch { return new Status(503); } return 0;", true },
+            { "try { await CALL; } catch { return new Status(204); } return 0;", false },
+            { "return (await Help.EitherAsync(() => CALL)).Match(() => Results.Ok(), () => Results.StatusCode(500));", true },
+            { "return (await Help.EitherAsync(() => CALL)).Match(() => Results.Ok(), () => Results.NoContent());", false },
+            { "return (await Help.OrEmptyAsync(() => CALL)).First();", true },
+            { "return (await Help.OrEmptyAsync(() => CALL)).FirstOrDefault();", false },
+            { "for (var i = 0; i < 3; i++) { try { await CALL; break; } catch (OWN) when (i < 2) { } } return 0;", true },
+            { "for (var i = 0; i < 3; i++) { try { await CALL; break; } catch (OWN) { if (i == 2) throw; } } return 0;", true },
+            {
+                "for (var i = 0; i < 3; i++) { try { await CALL; break; } catch (OWN) { if (i < 2) await Task.Delay(1); } } return 0;",
+                false
+            },
+            { "try { Parallel.For(0, 2, _ => CALL.GetAwaiter().GetResult()); } catch (OWN) { } return 0;", true },
+            { "try { Parallel.For(0, 2, _ => CALL.GetAwaiter().GetResult()); } catch (AggregateException) { } return 0;", false },
+            { "CALL.Forget(); return 0;", false },
+            { "CALL.Block(); return 0;", true },
+            { "await CALL.Ignore(); return 0;", false },
+            { "await CALL.IgnoreBadInput(); return 0;", true },
+            { "context.Response.OnCompleted(() => CALL); return 0;", false },
+            { "context.Response.OnStarting(() => CALL); return 0;", true },
         };
 
     [Theory]
@@ -84,5 +113,45 @@ public sealed class ExceptionFlowTests
                 "",
                 $$"""app.MapGet("/", async (NpgsqlDataSource ships, int id) => { try { await ships.CountAsync(); } catch { {{handler}} } });"""
             )
+        );
+
+    [Theory]
+    [InlineData("return report.IsComplete ? Results.Ok() : Results.Problem();", "Ships (Unknown)")]
+    [InlineData("return id > 0 ? Results.Ok() : Results.Problem();", "Ships (Soft)")]
+    public async Task An_error_response_counts_if_its_condition_reads_what_the_handler_has_changed(string end, string expected) =>
+        Assert.Equal(
+            $"GET /: {expected}\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                $$"""
+                app.MapGet("/", async (NpgsqlDataSource ships, int id) =>
+                {
+                    var report = new Report();
+                    try { await ships.CountAsync(); } catch { report.Errors.Add("ships"); }
+                    {{end}}
+                });
+                """,
+                "public class Report { public List<string> Errors { get; } = []; public bool IsComplete => Errors.Count == 0; }"
+            )
+        );
+
+    [Theory]
+    [InlineData("source.SetException(e);", "Ships (Unknown)")]
+    [InlineData("source.SetResult(0);", "Ships (Soft)")]
+    public async Task A_completion_source_passes_an_exception_to_the_code_that_waits(string handler, string expected) =>
+        Assert.StartsWith(
+            $"GET /: {expected}",
+            await Harbour.NeedsAsync(
+                "",
+                $$"""
+                app.MapGet("/", async (NpgsqlDataSource ships) =>
+                {
+                    var source = new TaskCompletionSource<object?>();
+                    _ = Task.Run(async () => { try { source.SetResult(await ships.CountAsync()); } catch (Exception e) { {{handler}} } });
+                    return await source.Task;
+                });
+                """
+            ),
+            StringComparison.Ordinal
         );
 }

@@ -108,9 +108,9 @@ public sealed class AspireSystemTests
         "Keycloak",
         """builder.Services.AddAuthentication().AddKeycloakJwtBearer("one", "staff");""",
         "Aspire.Keycloak.Authentication",
-        "Request Unknown"
+        "Startup Hard"
     )]
-    public async Task Secrets_are_needed_to_start_and_a_login_server_perhaps(
+    public async Task A_new_instance_requires_its_secrets_and_its_token_issuer(
         string resource,
         string setup,
         string package,

@@ -6,10 +6,10 @@ namespace Spof.Tool.Tests.Joins;
 public sealed class LoginServerTests
 {
     [Theory]
-    [InlineData("JwtBearer", "Authority", "rejects every token")]
-    [InlineData("OpenIdConnect", "Authority", "new sign-ins require the identity provider")]
-    [InlineData("JwtBearer", "Audience", null)]
-    public async Task The_authority_is_needed_by_some_requests(string scheme, string property, string? reason)
+    [InlineData("JwtBearer", "Authority", "Startup Hard")]
+    [InlineData("OpenIdConnect", "Authority", "Request Unknown")]
+    [InlineData("JwtBearer", "Audience", "")]
+    public async Task Tokens_require_their_issuer_once_and_new_sign_ins_always(string scheme, string property, string expected)
     {
         var assessment = await new SmallSystem()
             .Deploy("desk", 2, Variable("Issuer", "http://gate/realms/library"))
@@ -22,14 +22,13 @@ public sealed class LoginServerTests
                 "Microsoft.AspNetCore.Authentication." + scheme
             )
             .ScanAsync();
-        var said = assessment.Findings.SingleOrDefault(f =>
-            f.NodeName == "gate" && f.Chain.Any(e => e.Layer == EvidenceLayer.Code)
-        );
-        Assert.Equal(reason is null, said is null);
-        if (said is not null)
-        {
-            Assert.Contains(said.Unknowns, u => u.Reason.Contains(reason!, StringComparison.Ordinal));
-        }
+        var needs = assessment
+            .System.Targets[0]
+            .Dependencies.Where(dependency => dependency.Evidence.Any(evidence => evidence.Layer == EvidenceLayer.Code))
+            .Where(dependency => dependency.Targets.Any(id => id.EndsWith("/gate", StringComparison.Ordinal)))
+            .Select(dependency => $"{dependency.Phase} {dependency.Strength}");
+
+        Assert.Equal(expected, string.Join(", ", needs.Distinct()));
     }
 
     [Theory]

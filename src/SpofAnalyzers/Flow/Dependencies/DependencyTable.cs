@@ -69,6 +69,22 @@ internal sealed class DependencyTable
         return [.. byName.Concat(bySpan).Select(call => call.Dependency).Distinct()];
     }
 
+    /// <summary>Returns the connection of a call that a model lists as remote although its library is a project of the solution.</summary>
+    public Connection? FindModeledSource(Call call)
+    {
+        if (call is not { Kind: CallKind.Method, ReceiverType: { IsSource: true } type })
+        {
+            return null;
+        }
+
+        var candidates = _byType[type.Name].Where(dependency => IsListed(dependency.Library)).ToList();
+        return candidates.Count == 0 ? null : new(candidates) { ServiceType = type };
+
+        bool IsListed(Library? library) =>
+            library?.Calls?.Include(type.Name, call.Name) == true
+            && library.Namespaces.Any(space => type.Symbol.ToDisplayString().StartsWith(space + ".", StringComparison.Ordinal));
+    }
+
     /// <summary>Records that the creation of a client was evaluated.</summary>
     public void AddCreation(Connection connection) => _created.Add(connection);
 

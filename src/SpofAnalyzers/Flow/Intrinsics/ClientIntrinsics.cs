@@ -355,7 +355,8 @@ internal sealed class ClientIntrinsics : IIntrinsic
         );
     }
 
-    private static Value CallServer(Call call, Connection connection, CallScope scope)
+    /// <summary>Adds a remote call, and returns the client that it yields or an unknown value.</summary>
+    public static Value CallServer(Call call, Connection connection, CallScope scope)
     {
         var table = scope.Graph.Dependencies;
         var type = call.ReceiverType?.Name ?? "";

@@ -62,14 +62,8 @@ internal static class Serialization
 
     private static void WriteMembers(Instance data, CallScope scope, int depth)
     {
-        var contents = data.Contents.ToList();
-        contents.ForEach(content => Write(content, scope, depth));
-
-        // Only an object that holds a service or a client has getters that are worth binding.
-        var holdsService = contents
-            .SelectMany(content => content.GetOptions())
-            .Any(option => option.Value is Instance { IsPinned: true } or Instance { Connection: not null });
-        if (holdsService && data.Type is { IsSource: true } type)
+        data.Contents.ToList().ForEach(content => Write(content, scope, depth));
+        if (data.Type is { IsSource: true } type)
         {
             foreach (var getter in MemberLookup.GetMethods(type).Where(candidate => IsSerialized(candidate.Method)))
             {

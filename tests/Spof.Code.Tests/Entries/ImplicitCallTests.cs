@@ -1,0 +1,138 @@
+namespace Spof.Code.Tests.Entries;
+
+/// <summary>A route requires the code that the framework or the compiler calls for it, although its handler shows no call.</summary>
+public sealed class ImplicitCallTests
+{
+    private const string Models = """
+        public class Known : ValidationAttribute
+        {
+            protected override ValidationResult? IsValid(object? value, ValidationContext context)
+            {
+                context.GetRequiredService<NpgsqlDataSource>().CountAsync().Wait();
+                return null;
+            }
+        }
+        public class Ship { [Known] public string? Name { get; set; } public Ship? Escort { get; set; } }
+        public class Fleet { public List<Ship> Ships { get; set; } = []; }
+        public class Plain { [Required] public string? Name { get; set; } [ValidateNever] public Ship? Ship { get; set; } }
+        public class Voyage : IValidatableObject
+        {
+            public IEnumerable<ValidationResult> Validate(ValidationContext context)
+            {
+                context.GetRequiredService<NpgsqlDataSource>().CountAsync().Wait();
+                yield break;
+            }
+        }
+        public class ShipBinder(NpgsqlDataSource ships) : IModelBinder
+        {
+            public Task BindModelAsync(ModelBindingContext context) => ships.CountAsync();
+        }
+        """;
+
+    private static readonly (string, string) Usings = (
+        "Usings.cs",
+        """
+        global using System.ComponentModel.DataAnnotations;
+        global using System.Text.Json.Serialization;
+        global using Microsoft.AspNetCore.Mvc.ModelBinding;
+        global using Microsoft.AspNetCore.Mvc.ModelBinding.Validation;
+        global using Microsoft.Extensions.Options;
+        """
+    );
+
+    [Theory]
+    [InlineData("Ship ship", " Ships")]
+    [InlineData("Fleet fleet", " Ships")]
+    [InlineData("Voyage voyage", " Ships")]
+    [InlineData("[Known] string name", " Ships")]
+    [InlineData("[ModelBinder(typeof(ShipBinder))] string name", " Ships")]
+    [InlineData("Plain plain", "")]
+    public async Task An_action_requires_what_binds_and_validates_its_parameters(string parameter, string expected)
+    {
+        var controller =
+            $$"""public class DockController : ControllerBase { [HttpPost("/")] public int Add({{parameter}}) => 1; }""";
+
+        var needs = await Harbour.NeedsAsync("", "", Models + controller, Usings);
+
+        Assert.StartsWith($"POST /:{expected}\n", needs, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("public object? Count => ships.CountAsync().Result;", "new View(ships)", " Ships")]
+    [InlineData("public object? Count => ships.CountAsync().Result;", "Results.Ok(new { Data = new View(ships) })", " Ships")]
+    [InlineData("[JsonIgnore] public object? Count => ships.CountAsync().Result;", "new View(ships)", "")]
+    [InlineData("internal object? Count => ships.CountAsync().Result;", "new View(ships)", "")]
+    [InlineData("public override string ToString() => $\"{ships.CountAsync().Result}\";", "$\"{new View(ships)}\"", " Ships")]
+    [InlineData("public override string ToString() => $\"{ships.CountAsync().Result}\";", "new View(ships)", "")]
+    public async Task Writing_an_object_calls_its_members(string member, string result, string expected) =>
+        Assert.StartsWith(
+            $"GET /:{expected}\n",
+            await Harbour.NeedsAsync(
+                "",
+                $"""app.MapGet("/", (NpgsqlDataSource ships) => {result});""",
+                $"public class View(NpgsqlDataSource ships) {{ {member} }}",
+                Usings
+            ),
+            StringComparison.Ordinal
+        );
+
+    [Theory]
+    [InlineData("Results.Ok(port.Berths.Where(berth => berth.Id > 0))", "Port")]
+    [InlineData("Results.Ok(port.Berths.ToList())", "Port (Soft)")]
+    public async Task A_query_in_a_result_runs_outside_the_try_statement(string result, string expected) =>
+        Assert.StartsWith(
+            $"GET /: {expected}\n",
+            await Harbour.NeedsAsync(
+                """services.AddDbContext<PortContext>(options => options.UseNpgsql(settings.GetConnectionString("Port")));""",
+                $$"""app.MapGet("/", (PortContext port) => { try { return {{result}}; } catch { return Results.Ok(); } });""",
+                """
+                public record Berth(int Id);
+                public class PortContext : DbContext { public DbSet<Berth> Berths { get; set; } = null!; }
+                """
+            ),
+            StringComparison.Ordinal
+        );
+
+    [Theory]
+    [InlineData("IOptionsSnapshot", "Ships")]
+    [InlineData("IOptions", "Ships (Start)")]
+    public async Task Only_a_snapshot_fills_its_options_for_each_request(string accessor, string expected) =>
+        Assert.StartsWith(
+            $"GET /: {expected}\n",
+            await Harbour.NeedsAsync(
+                "services.AddOptions<Limits>().Configure<NpgsqlDataSource>((limits, ships) => limits.Ships = ships.CountAsync().Result);",
+                $"""app.MapGet("/", ({accessor}<Limits> limits) => limits.Value.Ships);""",
+                "public class Limits { public object? Ships { get; set; } }",
+                Usings
+            ),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public async Task A_long_pipeline_of_closures_is_not_recursion() =>
+        Assert.Equal(
+            "GET /: Ships\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                """app.MapGet("/", (NpgsqlDataSource ships) => Wrap(Wrap(Wrap(Wrap(Wrap(() => ships.CountAsync())))))());"""
+                    + "static Func<Task> Wrap(Func<Task> next) => () => next();"
+            )
+        );
+
+    [Fact]
+    public async Task A_list_that_is_added_to_itself_does_not_exhaust_the_analysis() =>
+        Assert.Equal(
+            "GET /: Ships\nstart-up:",
+            await Harbour.NeedsAsync(
+                "",
+                $$"""
+                app.MapGet("/", (NpgsqlDataSource ships) =>
+                {
+                    var names = new List<string> { "first" };
+                    {{string.Concat(Enumerable.Repeat("names.AddRange(names);", 40))}}
+                    return ships.CountAsync();
+                });
+                """
+            )
+        );
+}
