@@ -5,7 +5,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
 {
     public const string HostedService = "Microsoft.Extensions.Hosting.IHostedService";
 
-    private static readonly string[] Lifetimes = ["Singleton", "Scoped", "Transient"];
+    public static string[] Lifetimes { get; } = ["Singleton", "Scoped", "Transient"];
 
     /// <summary>The names of the methods that register a service with a lifetime.</summary>
     public static HashSet<string> RegistrationNames { get; } =
@@ -152,13 +152,11 @@ internal sealed class ServiceIntrinsics : IIntrinsic
         var arguments = call
             .Arguments.Where(argument => argument.Value is not EnumMember || call.Name.Contains("Keyed"))
             .ToList();
-        var key = call.Name.Contains("Keyed") ? arguments.Find(argument => argument.Value is not TypeValue) : null;
+        var key = call.Name.Contains("Keyed") ? FindKey(call) : null;
         arguments.Remove(key!);
         var isSingleton =
             call.Name.EndsWith("Singleton", StringComparison.Ordinal) || call.Values.Contains(new EnumMember("Singleton"));
-        var typeArguments = arguments.FindAll(argument =>
-            argument.Type?.Name is nameof(Type) or "TypeInfo" || argument.Value is TypeValue
-        );
+        var typeArguments = arguments.FindAll(IsType);
         var source = arguments.Except(typeArguments).FirstOrDefault();
         List<Value> types =
         [
@@ -185,6 +183,16 @@ internal sealed class ServiceIntrinsics : IIntrinsic
                     IsSingleton = isSingleton,
                 }
                 : Value.Unknown;
+    }
+
+    private static bool IsType(Argument argument) =>
+        argument.Type?.Name is nameof(Type) or "TypeInfo" || argument.Value is TypeValue;
+
+    /// <summary>Returns the key of a keyed registration. It follows the service type, and it can be a type itself.</summary>
+    private static Argument? FindKey(Call call)
+    {
+        var hasServiceArgument = call is { TypeArguments.IsEmpty: true, Arguments: [var first, ..] } && IsType(first);
+        return call.Arguments.FirstOrDefault(argument => argument.Position == (hasServiceArgument ? 1 : 0));
     }
 
     /// <summary>Returns the type that the compiler would infer for an unbound registration of a factory or an instance.</summary>

@@ -231,7 +231,7 @@ internal sealed class ServiceResolver(CallGraph graph)
                 || graph.Types.CloseAs(open, type) is not null
             )
         );
-        if (key is not null && !(key is Constant or EnumMember))
+        if (key is not null && !(key is Constant or EnumMember or TypeValue { Type.IsParameter: false }))
         {
             matching = SelectByKey(matching, key, type);
         }

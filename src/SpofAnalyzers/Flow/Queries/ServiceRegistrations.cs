@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Code;
+namespace SpofAnalyzers.Flow;
 
 /// <summary>One service registration.</summary>
 /// <param name="Service">The type asked for; null when only the implementation is known.</param>
@@ -14,7 +14,10 @@ internal sealed record ServiceRegistration(
     bool IsConditional
 );
 
-/// <summary>Tells facts and rules what is registered in the container of the generic host or in Autofac.</summary>
+/// <summary>
+/// Finds the registrations of one compilation, in the container of the generic host or in Autofac. Facts and rules use it, because
+/// they cannot evaluate the startup code that <see cref="ServiceResolver"/> needs.
+/// </summary>
 internal static class ServiceRegistrations
 {
     /// <summary>Names at which reading starts; the container's scoped and transient forms only show that a service has an alternative.</summary>
@@ -34,15 +37,13 @@ internal static class ServiceRegistrations
         "SingleInstance",
     ];
 
-    private static readonly string[] Lifetimes = ["Singleton", "Scoped", "Transient"];
-
     /// <summary>The names of the methods that register a singleton.</summary>
     public static IReadOnlyList<string> SingletonMethods { get; } =
     ["AddSingleton", "TryAddSingleton", "AddKeyedSingleton", "TryAddKeyedSingleton"];
 
     /// <summary>Returns true for a method that registers a service, such as <c>TryAddKeyedScoped</c> or <c>ServiceDescriptor.Transient</c>.</summary>
     public static bool IsRegistration(string method) =>
-        Array.Exists(Lifetimes, lifetime => method.EndsWith(lifetime, StringComparison.Ordinal));
+        Array.Exists(ServiceIntrinsics.Lifetimes, lifetime => method.EndsWith(lifetime, StringComparison.Ordinal));
 
     /// <summary>Returns true if the operation is a call that registers a singleton.</summary>
     public static bool IsSingleton(IOperation? operation) =>
