@@ -136,6 +136,7 @@ internal static class ProgramEntries
         {
             When = Map(dependency.When),
             Route = dependency.Route,
+            IsFallback = dependency.IsFallback,
             IsOfIntegration = dependency.IsOfIntegration,
         };
 }

@@ -4,9 +4,16 @@ namespace Spof.Linking;
 public static class ConfiguredPrograms
 {
     /// <param name="program">The program, whose entries may need something only where a setting says so.</param>
+    /// <param name="closure">The program and the projects that it references.</param>
     /// <param name="configuration">What it is configured with in one place.</param>
-    internal static CodeProject Decide(CodeProject program, EffectiveConfiguration configuration) =>
-        program with
+    internal static CodeProject Decide(
+        CodeProject program,
+        IEnumerable<CodeProject> closure,
+        EffectiveConfiguration configuration
+    )
+    {
+        var fallbacks = new SharedFallbacks(closure.SelectMany(project => project.Dependencies), configuration);
+        return program with
         {
             SupersededDependencies = program.SupersededDependencies.AddRange(
                 program.ConditionalDependencies.Where(d => !MayHold(d.When, configuration)).Select(d => d.Id)
@@ -15,6 +22,7 @@ public static class ConfiguredPrograms
             [
                 .. program
                     .Entries.Where(e => e.When.IsEmpty || MayHold(e.When, configuration))
+                    .Select(fallbacks.Apply)
                     .Select(e =>
                         e.Needs.All(n => n.When is null)
                             ? e
@@ -31,6 +39,7 @@ public static class ConfiguredPrograms
                 ),
             ],
         };
+    }
 
     /// <summary>The same by the configuration files that the programs bring along; each with the dependencies of all its projects.</summary>
     /// <param name="projects">All projects of a system.</param>
@@ -43,7 +52,7 @@ public static class ConfiguredPrograms
             .. from project in projects
             let parts = closure.WithReferences(project).ToArray()
             let configuration = new EffectiveConfiguration(parts.Reverse().SelectMany(r => r.Configuration), null, environment)
-            let decided = Decide(project, configuration)
+            let decided = Decide(project, parts, configuration)
             select decided with
             {
                 Dependencies =

@@ -17,7 +17,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         var read = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var integrations = new IntegrationSettings(configuration);
         var program = integrations.WithoutDisabledChecks(
-            ConfiguredPrograms.Decide(deployed.Project, configuration),
+            ConfiguredPrograms.Decide(deployed.Project, closure, configuration),
             closure.SelectMany(p => p.Dependencies)
         );
         graph.SetProgram(component.Id, program);

@@ -84,6 +84,10 @@ public sealed record EntryNeed(string Dependency, NeedLevel Level, Access Access
     /// </summary>
     public string? Route { get; init; }
 
+    /// <summary>True if the entry makes the call only after another call has failed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFallback { get; init; }
+
     /// <summary>True if only the health check of an Aspire integration makes the call. A setting can disable that check.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfIntegration { get; init; }

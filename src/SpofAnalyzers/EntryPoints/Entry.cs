@@ -57,6 +57,9 @@ internal sealed record EntryDependency(RemoteDependency Dependency, Need Need, s
     /// <summary>The route that is called; null if it is unknown.</summary>
     public string? Route { get; init; }
 
+    /// <summary>True if it is called only after another call has failed.</summary>
+    public bool IsFallback => Need == Need.Soft && Reason == ExceptionFlow.FallbackReason;
+
     /// <summary>True if only the health check of an Aspire integration calls it.</summary>
     public bool IsOfIntegration { get; init; }
 }
