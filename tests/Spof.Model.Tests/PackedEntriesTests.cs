@@ -32,6 +32,7 @@ public sealed class PackedEntriesTests
         When = new("Sizes:Store", ["sql", ""], IsOneOf: true) { And = new("Sizes:Cached", ["true"], IsOneOf: false) },
         Route = "GET /sizes",
         IsOfIntegration = true,
+        IsFallback = true,
     };
 
     private static readonly ProgramEntry Entry = new(

@@ -94,6 +94,7 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
 
             Pack(need.Route);
             Write(need.IsOfIntegration);
+            Write(need.IsFallback);
         }
 
         private void Pack(Unknown unknown)
@@ -174,6 +175,7 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
                 When = ReadCondition(),
                 Route = Name(),
                 IsOfIntegration = ReadBoolean(),
+                IsFallback = ReadBoolean(),
             };
 
         private Evidence? Hop() =>
