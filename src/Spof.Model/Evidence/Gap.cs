@@ -40,16 +40,9 @@ public enum GapSubject
 /// <summary>An input, or a part of one, that was not read. Everything that is skipped has a gap.</summary>
 /// <param name="At">The location; line 1 if the gap is about the whole file.</param>
 /// <param name="Reason">What could not be read and why, in one sentence.</param>
-/// <param name="Kind">The effect on the result.</param>
+/// <param name="Kind">The effect on the result. All kinds except notes lower the coverage.</param>
 public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKind.Unread)
 {
-    /// <summary>
-    /// True if the gap counts as an unknown. A missing package or a statement of a project file does not, because each call that it
-    /// leaves unresolved already counts.
-    /// </summary>
-    [JsonIgnore]
-    public bool LowersCoverage => Kind != GapKind.Note && Subject is not (GapSubject.Packages or GapSubject.ProjectStatement);
-
     /// <summary>The unsupported format that deploys all or part of the system, such as "Terraform"; null for any other gap.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Deploys { get; init; }

@@ -76,7 +76,7 @@ public sealed record SystemModel
         {
             var judged = JudgedTargets.ToArray();
             return (judged.Length > 0 ? judged : Targets.AsEnumerable()).Aggregate(
-                new Coverage(0, 0, 0, 0, Gaps.Where(g => g.LowersCoverage).Sum(g => g.Files)),
+                new Coverage(0, 0, 0, 0, Gaps.Where(g => g.Kind != GapKind.Note).Sum(g => g.Files)),
                 (sum, target) => sum + target.Coverage
             );
         }

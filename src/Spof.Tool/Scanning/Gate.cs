@@ -57,12 +57,12 @@ internal static class Gate
             return new GateResult(ExitCode.Passed, "passed (fail-on none)");
         }
 
-        var unread = assessment.System.Gaps.Where(gap => gap.Kind != GapKind.Note).Sum(gap => gap.Files);
-        if (strict && unread > 0)
+        var coverage = assessment.System.Coverage;
+        if (strict && coverage.InputsNotRead > 0)
         {
             return new GateResult(
                 ExitCode.Incomplete,
-                $"{unread} {(unread == 1 ? "input was" : "inputs were")} not fully read (--strict; use -v d for the list)"
+                $"{coverage.InputsNotRead} {(coverage.InputsNotRead == 1 ? "input was" : "inputs were")} not fully read (--strict; use -v d for the list)"
             );
         }
 

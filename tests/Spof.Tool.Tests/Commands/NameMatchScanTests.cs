@@ -58,9 +58,19 @@ public sealed class NameMatchScanTests : IDisposable
     )
     {
         Program(statement);
-        _shop.Write("spof.yml", "gate: { failOn: error, coverage: 100 }");
+        _shop.Write("spof.yml", "gate: { failOn: error, coverage: 75 }");
         var (code, _, error) = await _shop.ScanAsync("--no-cache");
         Assert.True(exitCode == code, error);
+    }
+
+    [Fact]
+    public async Task A_missing_package_lowers_coverage_because_a_synchronous_call_into_it_can_be_remote()
+    {
+        _shop.Write("spof.yml", "gate: { failOn: error, coverage: 100 }");
+
+        var (code, _, error) = await _shop.ScanAsync("--no-cache");
+
+        Assert.True(code == 4, error);
     }
 
     [Fact]
