@@ -30,6 +30,24 @@ public sealed class IndirectionTests
             StringComparison.Ordinal
         );
 
+    [Theory]
+    [InlineData("int", " Ships")]
+    [InlineData("string", "")]
+    public async Task A_type_selects_the_keyed_service_that_has_it_as_its_key(string key, string expected) =>
+        Assert.StartsWith(
+            $"GET /:{expected}\n",
+            await Harbour.NeedsAsync(
+                "services.AddKeyedScoped<IStep, Query>(typeof(int)).AddKeyedScoped<IStep, Idle>(typeof(string));",
+                $"""app.MapGet("/", (IServiceProvider provider) => provider.GetRequiredKeyedService<IStep>(typeof({key})).RunAsync());""",
+                """
+                public interface IStep { Task RunAsync(); }
+                public class Query(NpgsqlDataSource ships) : IStep { public Task RunAsync() => ships.CountAsync(); }
+                public class Idle : IStep { public Task RunAsync() => Task.CompletedTask; }
+                """
+            ),
+            StringComparison.Ordinal
+        );
+
     [Fact]
     public async Task Autofac_passes_a_connection_string_to_a_constructor() =>
         Assert.Equal(

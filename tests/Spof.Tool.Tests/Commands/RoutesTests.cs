@@ -35,6 +35,39 @@ public sealed class RoutesTests : IDisposable
     private Task<(int Code, string Out, string Error)> RoutesAsync(params string[] args) =>
         Shop.RunAsync(["routes", "--path", _shop.Folder, .. args]);
 
+    [Theory]
+    [InlineData("Production", "soft")]
+    [InlineData("Staging", "unknown")]
+    public async Task A_fallback_counts_only_where_the_environment_gives_it_another_server(string environment, string expected)
+    {
+        _shop.Write("src/appsettings.json", """{ "Main": "Host=first", "Spare": "Host=second" }""");
+        _shop.Write("src/appsettings.Staging.json", """{ "Spare": "Host=first" }""");
+        _shop.Write(
+            "src/Program.cs",
+            """
+            var app = WebApplication.Create();
+            app.MapGet("/bills", (IConfiguration settings) =>
+            {
+                try { new NpgsqlConnection(settings["Main"]).Open(); }
+                catch (Exception) { new NpgsqlConnection(settings["Spare"]).Open(); }
+            });
+            app.Run();
+            """
+        );
+
+        var (_, rows, _) = await Shop.RunAsync(
+            "routes",
+            "--path",
+            _shop.Path("src"),
+            "--format",
+            "csv",
+            "--environment",
+            environment
+        );
+
+        Assert.Contains($"GET /bills,PostgreSql:Main,{expected},", rows, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task An_unresolved_call_and_an_invalid_input_are_reported()
     {
