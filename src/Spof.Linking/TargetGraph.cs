@@ -29,6 +29,9 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     /// <summary>The workloads that have a sidecar of Dapr.</summary>
     public List<WorkloadDeclaration> DaprApps { get; } = [.. declaration.Workloads.Where(w => w.Dapr is not null)];
 
+    /// <inheritdoc cref="DeploymentTarget.Programs"/>
+    public List<CodeProject> Programs { get; } = [];
+
     public IReadOnlyCollection<Component> Components => _components.Values;
 
     public IReadOnlyList<Dependency> Dependencies => _dependencies;
@@ -203,6 +206,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             ],
             Domains = [.. _domains.Values.OrderBy(d => d.Id, StringComparer.Ordinal)],
             EntryPoints = entryPoints,
+            Programs = [.. Programs],
             Unlinked =
             [
                 .. _unlinked

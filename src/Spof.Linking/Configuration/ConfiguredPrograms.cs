@@ -41,7 +41,22 @@ public static class ConfiguredPrograms
         };
     }
 
-    /// <summary>The same by the configuration files that the programs bring along; each with the dependencies of all its projects.</summary>
+    /// <summary>Returns the programs of a system as the analyzed targets configure them, once for each workload.</summary>
+    /// <returns>
+    /// Programs that include the dependencies of the projects that they reference. A project that no analyzed target runs has the
+    /// settings of its configuration files.
+    /// </returns>
+    public static ImmutableArray<CodeProject> GetAll(SystemModel system)
+    {
+        var deployed = system.JudgedTargets.SelectMany(target => target.Programs).ToLookup(program => program.Id);
+        return
+        [
+            .. DecideByFiles(system.Projects, system.Environment)
+                .SelectMany(project => deployed[project.Id].DefaultIfEmpty(project)),
+        ];
+    }
+
+    /// <summary>Applies the configuration files of each project, and includes the dependencies of the projects that it references.</summary>
     /// <param name="projects">All projects of a system.</param>
     /// <param name="environment">The environment whose files count; null for Production.</param>
     public static ImmutableArray<CodeProject> DecideByFiles(ImmutableArray<CodeProject> projects, string? environment)
@@ -52,19 +67,26 @@ public static class ConfiguredPrograms
             .. from project in projects
             let parts = closure.WithReferences(project).ToArray()
             let configuration = new EffectiveConfiguration(parts.Reverse().SelectMany(r => r.Configuration), null, environment)
-            let decided = Decide(project, parts, configuration)
-            select decided with
-            {
-                Dependencies =
-                [
-                    .. parts
-                        .SelectMany(p => p.Dependencies)
-                        .Where(d => !decided.SupersededDependencies.Contains(d.Id))
-                        .Select(d => d with { Address = configuration.Choose(d.Address) }),
-                ],
-            },
+            select IncludeDependencies(Decide(project, parts, configuration), parts, configuration),
         ];
     }
+
+    /// <summary>Gives a program the dependencies of all its projects, each with the address that the configuration selects.</summary>
+    internal static CodeProject IncludeDependencies(
+        CodeProject program,
+        IEnumerable<CodeProject> closure,
+        EffectiveConfiguration configuration
+    ) =>
+        program with
+        {
+            Dependencies =
+            [
+                .. closure
+                    .SelectMany(project => project.Dependencies)
+                    .Where(dependency => !program.SupersededDependencies.Contains(dependency.Id))
+                    .Select(dependency => dependency with { Address = configuration.Choose(dependency.Address) }),
+            ],
+        };
 
     private static bool MayHold(ImmutableArray<SettingCondition> alternatives, EffectiveConfiguration configuration) =>
         alternatives.Any(when => FindObstacle(when, configuration) is not (_, false));

@@ -21,6 +21,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             closure.SelectMany(p => p.Dependencies)
         );
         graph.SetProgram(component.Id, program);
+        graph.Programs.Add(ConfiguredPrograms.IncludeDependencies(program, closure, configuration));
         var needs = new EntryNeeds(program);
         foreach (var project in closure)
         {

@@ -145,6 +145,10 @@ public sealed record DeploymentTarget
 
     public ImmutableArray<EntryPoint> EntryPoints { get; init; } = [];
 
+    /// <summary>The programs with the settings of each workload that runs them. Empty in a result that was read from a file.</summary>
+    [JsonIgnore]
+    public ImmutableArray<CodeProject> Programs { get; init; } = [];
+
     /// <summary>Hosts that the code or a manifest names and that no component answers to, with the nearest candidates.</summary>
     public ImmutableArray<UnlinkedEndpoint> Unlinked { get; init; } = [];
 

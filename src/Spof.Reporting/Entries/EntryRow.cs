@@ -19,48 +19,58 @@ public sealed record EntryRow(
     /// <summary>The kind of the entry.</summary>
     public EntryKind Kind { get; init; }
 
+    /// <summary>True if the client was matched by name, because the compiler had no symbol for it.</summary>
+    public bool IsInferred { get; init; }
+
     /// <summary>Stands for the dependency when the entry makes no remote call.</summary>
     public const string None = "-";
 
     /// <summary>Stands for the dependency where the entry was not followed to its end.</summary>
     public const string Any = "*";
 
-    /// <summary>The rows of a system, by program and entry; what is hard comes first.</summary>
-    /// <param name="projects">All projects of the scan, the programs with the dependencies of the projects that they reference.</param>
-    public static ImmutableArray<EntryRow> RowsOf(ImmutableArray<CodeProject> projects)
-    {
-        return
-        [
-            .. from project in projects
+    /// <summary>Returns the rows of a system by program and entry point, with the required dependencies first.</summary>
+    /// <param name="projects">
+    /// The projects, with the dependencies of the projects that they reference. If a program occurs with several configurations, the
+    /// strongest dependency of each entry point is returned.
+    /// </param>
+    public static ImmutableArray<EntryRow> RowsOf(ImmutableArray<CodeProject> projects) =>
+        [.. projects.GroupBy(project => project.Id).SelectMany(variants => CreateRows([.. variants]))];
 
-            let dependencies = project.Dependencies.GroupBy(d => d.Id).ToDictionary(g => g.Key, g => g.First())
-            from entry in project.Entries
-            let open = entry.Unknowns.Select(u => new EntryRow(
-                project.AssemblyName,
-                entry.Name,
-                Any,
-                "unknown",
-                u.Reason,
-                entry.At is { At: var at } ? [at] : []
-            ))
-            from row in entry
-                .Needs.GroupBy(n => dependencies.TryGetValue(n.Dependency, out var d) ? NameOf(d) : n.Dependency)
-                .Select(g => (Name: g.Key, Need: g.MaxBy(n => n.Level)!))
-                .Select(found => new EntryRow(
-                    project.AssemblyName,
-                    entry.Name,
-                    found.Name,
-                    found.Need.Level.ToString().ToLowerInvariant(),
-                    found.Need.Reason,
-                    [.. found.Need.Chain.Select(e => e.At)]
-                ))
-                .Concat(open)
-                .DefaultIfEmpty(new(project.AssemblyName, entry.Name, None, "none", null, entry.At is { At: var at } ? [at] : []))
-            select row with
+    private static IEnumerable<EntryRow> CreateRows(CodeProject[] variants)
+    {
+        var dependencies = variants.SelectMany(program => program.Dependencies).ToLookup(dependency => dependency.Id);
+        return variants
+            .SelectMany(program => program.Entries)
+            .GroupBy(entry => (entry.Name, entry.At?.At))
+            .SelectMany(entries => CreateRows(variants[0].AssemblyName, [.. entries], dependencies));
+    }
+
+    private static IEnumerable<EntryRow> CreateRows(
+        string program,
+        ProgramEntry[] variants,
+        ILookup<string, CodeDependency> dependencies
+    )
+    {
+        var entry = variants[0];
+        var empty = new EntryRow(program, entry.Name, None, "none", null, entry.At is { At: var at } ? [at] : [])
+        {
+            Kind = entry.Kind,
+        };
+        var calls =
+            from need in variants.SelectMany(variant => variant.Needs)
+            let dependency = dependencies[need.Dependency].FirstOrDefault()
+            group (Need: need, Dependency: dependency) by dependency is null ? need.Dependency : NameOf(dependency) into same
+            let strongest = same.MaxBy(call => call.Need.Level)
+            select empty with
             {
-                Kind = entry.Kind,
-            },
-        ];
+                Dependency = same.Key,
+                Answer = strongest.Need.Level.ToString().ToLowerInvariant(),
+                Reason = strongest.Need.Reason,
+                Way = [.. strongest.Need.Chain.Select(evidence => evidence.At)],
+                IsInferred = strongest.Dependency?.Evidence is [{ How: Certainty.Inferred }, ..],
+            };
+        var unresolved = entry.Unknowns.Select(call => empty with { Dependency = Any, Answer = "unknown", Reason = call.Reason });
+        return calls.Concat(unresolved).DefaultIfEmpty(empty);
     }
 
     private static string NameOf(CodeDependency dependency) =>

@@ -84,14 +84,15 @@ public sealed class RoutesReport
             output.WriteLine(
                 $"{screen.Bold(SafeText.MakeSafe(service.Service.Name))} ({SafeText.MakeSafe(string.Join(", ", code))})"
             );
-            WriteRows(output, screen, [.. GetRouteRows(service), .. GetOtherRows(service)]);
+            WriteRows(output, screen, [.. GetRouteRows(service), .. GetOtherRows(service), .. GetInferredRows(service.Programs)]);
         }
 
         var deployed = _services.SelectMany(s => s.Programs).ToHashSet(StringComparer.Ordinal);
         foreach (var program in _calls.Where(program => !deployed.Contains(program.Key)))
         {
             output.WriteLine($"{screen.Bold(SafeText.MakeSafe(program.Key))} (not deployed by the analyzed target)");
-            WriteRows(output, screen, [.. program.GroupBy(row => row.Entry).Select(entry => (entry.Key, DescribeCalls(entry)))]);
+            var entries = program.GroupBy(row => row.Entry).Select(entry => (entry.Key, DescribeCalls(entry)));
+            WriteRows(output, screen, [.. entries, .. GetInferredRows([program.Key])]);
         }
     }
 
@@ -207,6 +208,15 @@ public sealed class RoutesReport
             .Select(entry => (entry.Key, DescribeCalls(entry)));
     }
 
+    private IEnumerable<(string Name, string[] Lines)> GetInferredRows(string[] programs)
+    {
+        var inferred = programs.SelectMany(program => _calls[program]).Where(row => row.IsInferred);
+        string[] names = [.. inferred.Select(row => row.Dependency).Distinct()];
+        return names.Length == 0
+            ? []
+            : [("inferred", [$"{string.Join(", ", names)} (matched by name; restore the packages to confirm)"])];
+    }
+
     private static string[] DescribeCalls(IEnumerable<EntryRow> rows) =>
         [
             .. (
@@ -249,6 +259,7 @@ public sealed class RoutesReport
             ["entry"] = row.Entry,
             ["dependency"] = row.Dependency,
             ["answer"] = row.Answer,
+            ["inferred"] = row.IsInferred,
             ["reason"] = row.Reason,
             ["way"] = row.Way.ToJsonArray(at => $"{at.Path}:{at.Line}"),
         };

@@ -19,7 +19,7 @@ internal static class RoutesCommand
         command.SetAnswer(source.Scan.TimeLimit, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var system = (await source.LoadAsync(parsed, stderr, cancellationToken)).System;
-            var projects = ConfiguredPrograms.DecideByFiles(system.Projects, system.Environment);
+            var projects = ConfiguredPrograms.GetAll(system);
             var wanted = source.Scan.Input.GetNames(parsed).FirstOrDefault();
             var report = new RoutesReport(system, EntryRow.RowsOf(projects), wanted);
             RoutesReport.WriteWarnings(stderr, system);

@@ -156,6 +156,70 @@ public sealed class RoutesTests : IDisposable
         Assert.Contains("GET /bills", with, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("Audit", "hard")]
+    [InlineData("Other", "soft")]
+    public async Task The_calls_of_a_deployed_program_follow_the_variables_of_its_workload(string variable, string expected)
+    {
+        _shop.Write("src/appsettings.json", """{ "Audit": false, "ConnectionStrings": { "Bills": "Host=orders-db" } }""");
+        _shop.Write(
+            "src/Program.cs",
+            """
+            var app = WebApplication.Create();
+            app.MapGet("/bills", (IConfiguration settings) =>
+            {
+                if (settings.GetValue<bool>("Audit")) new NpgsqlConnection(settings.GetConnectionString("Bills")).Open();
+            });
+            app.Run();
+            """
+        );
+        _shop.Write(
+            "deploy/billing.yaml",
+            $$"""
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: billing }
+            spec:
+              selector: { matchLabels: { app: billing } }
+              template:
+                metadata: { labels: { app: billing } }
+                spec:
+                  containers: [{ name: billing, image: billing, env: [{ name: {{variable}}, value: "true" }] }]
+            """
+        );
+
+        var (_, table, _) = await RoutesAsync("billing", "--format", "csv");
+
+        Assert.Contains($"GET /bills,PostgreSql:ConnectionStrings:Bills,{expected},", table, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_client_that_is_matched_by_name_is_marked_as_inferred()
+    {
+        Assert.DoesNotContain("inferred", (await RoutesAsync()).Out, StringComparison.Ordinal);
+        _shop.Write(
+            "src/Billing.csproj",
+            """
+            <Project Sdk="Microsoft.NET.Sdk.Web">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <ItemGroup><PackageReference Include="Neo4j.Driver" Version="99.0.0" /></ItemGroup>
+            </Project>
+            """
+        );
+        _shop.Write(
+            "src/Program.cs",
+            """
+            using Neo4j.Driver;
+            var app = WebApplication.Create();
+            var graph = GraphDatabase.Driver(app.Configuration["Graph"]);
+            app.MapGet("/bills", async () => await graph.VerifyConnectivityAsync());
+            app.Run();
+            """
+        );
+
+        Assert.Matches(@"inferred +Neo4j:Graph \(matched by name", (await RoutesAsync()).Out);
+    }
+
     [Fact]
     public async Task A_table_has_a_row_for_each_need() =>
         Assert.Equal(
