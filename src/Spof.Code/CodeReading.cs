@@ -96,7 +96,7 @@ internal sealed class CodeReading
                 .. _gaps
                     .Concat(discovery.Gaps)
                     .Concat(order.Gaps)
-                    .Concat(_readings.Values.SelectMany(r => r.Gaps))
+                    .Concat(_readings.Values.SelectMany(r => r.GetGaps(_root)))
                     .Concat(UnknownCalls())
                     .Concat(VendorCalls())
                     .Distinct()

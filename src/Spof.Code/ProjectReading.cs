@@ -63,17 +63,33 @@ internal sealed class ProjectReading(ProjectFile file)
     /// <summary>Calls that may name an endpoint and could neither be bound to a symbol nor told by their name.</summary>
     public int UnknownCalls => Facts.Candidates - Facts.Bound - Facts.MatchedByName;
 
-    /// <summary>An app host is evaluated without its packages.</summary>
-    public IEnumerable<Gap> Gaps =>
+    /// <summary>Returns what could not be read. An AppHost is evaluated without its packages.</summary>
+    public IEnumerable<Gap> GetGaps(ScanRoot root) =>
         [
             .. File.Gaps,
-            .. References.Gaps.Where(_ => File.Kind != ProjectKind.AppHost),
+            .. File.Kind == ProjectKind.AppHost ? [] : References.Gaps.Concat(GetPackageGaps(root)),
             .. Sources.Gaps,
             .. Configuration.Gaps,
             .. AnalyzerConfig?.Gaps ?? [],
             .. Catalogues.Gaps,
             .. Work.Gaps,
         ];
+
+    /// <summary>Reports the missing packages that can make a remote call.</summary>
+    private IEnumerable<Gap> GetPackageGaps(ScanRoot root)
+    {
+        var packages = string.Join(", ", References.PackagesMissing.Where(id => !Models.IsLocalPackage(id)));
+        if (packages.Length > 0)
+        {
+            yield return new(
+                root.At(File.Path),
+                $"Packages not found, so calls into them can only be matched by name: {packages}."
+            )
+            {
+                Subject = GapSubject.Packages,
+            };
+        }
+    }
 
     public void Compile(IEnumerable<CSharpCompilation> referenced) =>
         Compilation = CSharpCompilation.Create(

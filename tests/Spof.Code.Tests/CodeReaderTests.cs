@@ -300,6 +300,26 @@ public sealed class CodeReaderTests
     }
 
     [Theory]
+    [InlineData("Swashbuckle.AspNetCore", false)]
+    [InlineData("OpenTelemetry.Exporter.Unreleased", false)]
+    [InlineData("OpenTelemetryShop", true)]
+    [InlineData("Acme.OpenTelemetry", true)]
+    [InlineData("Acme.Formatting", false)]
+    public async Task A_missing_package_is_no_gap_if_a_model_lists_it_as_local(string package, bool isGap)
+    {
+        using var repository = new Repository()
+            .With("spof.catalogue.json", """{ "libraries": [{ "localPackages": "Acme.Formatting" }] }""")
+            .With(
+                "A.csproj",
+                $"""<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="{package}" Version="99.0.0" /></ItemGroup></Project>"""
+            );
+
+        var model = await repository.ReadAsync();
+
+        Assert.Equal(isGap, model.Gaps.Any(gap => gap.Subject == GapSubject.Packages));
+    }
+
+    [Theory]
     [InlineData("Microsoft.NET.Sdk.Web", "Braintree", true)]
     [InlineData("Microsoft.NET.Sdk.Web", "Stripe.net", false)] // its calls are followed
     [InlineData("Microsoft.NET.Sdk", "Braintree", false)] // a library that no server uses

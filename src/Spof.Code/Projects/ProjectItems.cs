@@ -172,7 +172,11 @@ internal sealed class ProjectItems
                 break;
             case "PROTOBUF"
                 when item.Element.AttributeText("Include") is not null && !_text.List(item, "Include").All(WasGenerated):
-                _text.Report(item, "Code that the build generates from .proto files is not read.");
+                _text.Report(
+                    item,
+                    "Code that the build generates from .proto files is not read, so gRPC calls are matched by name.",
+                    GapKind.Note
+                );
                 break;
         }
     }

@@ -145,19 +145,6 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         // A missing dependency of a local package is not listed. Otherwise, having that package would lower the coverage.
         var requested = direct.Select(r => r.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var unknown = stoodIn[false].Where(id => requested.Contains(id) && !privateOnly.Contains(id)).ToImmutableArray();
-        if (!unknown.IsEmpty)
-        {
-            gaps.Add(
-                new Gap(
-                    root.At(project.Path),
-                    $"Packages not found, so calls into them can only be matched by name: {string.Join(", ", unknown)}."
-                )
-                {
-                    Subject = GapSubject.Packages,
-                }
-            );
-        }
-
         string[] unstated =
         [
             .. project

@@ -12,6 +12,9 @@ internal sealed class Library
     /// <summary>Substrings of the names of its packages and assemblies, and of packages that depend on it.</summary>
     public string[] Packages { get; init; } = [];
 
+    /// <summary>Packages that make no remote call that a request requires. An ID includes all IDs that extend it after a dot.</summary>
+    public string[] LocalPackages { get; init; } = [];
+
     /// <summary>Namespaces that belong to this library only. A file that uses it imports one of them or a nested namespace.</summary>
     public string[] Namespaces { get; init; } = [];
 
@@ -38,6 +41,12 @@ internal sealed class Library
 
     /// <summary>Names of client members that make no remote call and return an object that is still the client.</summary>
     public string[] BuilderMembers { get; init; } = [];
+
+    /// <summary>Names of the Boolean client properties that are false while the server is unavailable.</summary>
+    public string[] ConnectionStates { get; init; } = [];
+
+    /// <summary>Names of the enumeration members that, as an argument, make a remote call ignore its failure.</summary>
+    public string[] FireAndForgetFlags { get; init; } = [];
 
     /// <summary>Names of the methods that require the database when they are called on a context type of the application.</summary>
     public string[] ContextCalls { get; init; } = [];

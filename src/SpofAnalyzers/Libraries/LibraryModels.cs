@@ -172,6 +172,12 @@ internal sealed class LibraryModels
         return [.. used.Concat(constructed).Concat(factories).Concat(derived).Distinct()];
     }
 
+    /// <summary>Returns true if a model states that a package makes no remote call that a request requires.</summary>
+    public bool IsLocalPackage(string id) =>
+        Libraries
+            .SelectMany(library => library.LocalPackages)
+            .Any(local => (id + ".").StartsWith(local + ".", StringComparison.OrdinalIgnoreCase));
+
     /// <summary>Returns true if a call on a type with this simple name still succeeds without its server, only slower.</summary>
     public bool IsSpared(string type, string method) => Include(_degradingCalls, type, method);
 

@@ -58,6 +58,6 @@ internal sealed record RemoteCall(Connection Connection, SyntaxNode Site)
     /// <summary>The route of the called program, such as <c>GET /orders/{id}</c> or <c>grpc Place</c>; null if it is unknown.</summary>
     public string? Route { get; init; }
 
-    /// <summary>True if the call reports an outage in its result instead of throwing.</summary>
-    public bool ReturnsFailure { get; init; }
+    /// <summary>The result with which the call reports an outage; null if it throws.</summary>
+    public Value? FailureResult { get; init; }
 }

@@ -331,9 +331,8 @@ internal sealed class ExceptionFlow(CallGraph graph)
             .Dependencies.GetTargets(remote)
             .Select(target =>
             {
-                Value effect = remote.ReturnsFailure
-                    ? new ErrorValue(IsCausedByOutage: true)
-                    : _exceptions.GetOrAdd(target.Dependency, dependency => ExceptionTypes.Create(dependency, graph));
+                var effect = remote.FailureResult
+                    ?? _exceptions.GetOrAdd(target.Dependency, dependency => ExceptionTypes.Create(dependency, graph));
                 return (
                     new Outage(target.Dependency, remote.Route, effect, Need.Hard),
                     new OutageDetails(target.Condition, null, null)
@@ -349,7 +348,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
             return ResultIntrinsics.IsError(effect) ? Outage.Abandoned : AsMarker(effect);
         }
 
-        if (edge is { Mode: CallMode.Direct, Callee: not null })
+        if (edge is { Mode: CallMode.Direct } and ({ Callee: not null } or { Remote.FailureResult: not null }))
         {
             return effect;
         }

@@ -274,6 +274,9 @@ internal sealed class ClientIntrinsics : IIntrinsic
                 return Value.Unknown;
             case CallKind.Get when Addresses.IsAddressMember(call.Name) && connection.Address is { } address:
                 return Union.Create(address, Value.Unknown);
+            case CallKind.Get when GetLibraries(connection, models).Any(library => library.ConnectionStates.Contains(call.Name)):
+                scope.AddRemoteCall(new(connection, call.Syntax) { FailureResult = Value.False });
+                return Value.Unknown;
             case CallKind.Get:
                 var isData =
                     call.ResultType is { IsScalar: true } or { IsSource: true } || call.Name is "Current" or Call.Indexer;
@@ -360,15 +363,9 @@ internal sealed class ClientIntrinsics : IIntrinsic
     {
         var table = scope.Graph.Dependencies;
         var type = call.ReceiverType?.Name ?? "";
-        var remote = HttpClients.DescribeRequest(
-            new(connection, call.Syntax) { ReturnsFailure = table.Models.ReturnsFailure(type, call.Name) },
-            call,
-            scope
-        );
-        var isTolerated = table.Models.IsSpared(type, call.Name);
-        (
-            isTolerated ? scope.LimitTo(Need.Soft, "the library tolerates its failure, but responds more slowly") : scope
-        ).AddRemoteCall(remote);
+        var failure = table.Models.ReturnsFailure(type, call.Name) ? new ErrorValue(IsCausedByOutage: true) : null;
+        var remote = HttpClients.DescribeRequest(new(connection, call.Syntax) { FailureResult = failure }, call, scope);
+        LimitByModel(call, connection, scope).AddRemoteCall(remote);
         HttpClients.RunHandlers(connection, scope);
         if (call.Callback is not null && !IsJob(call))
         {
@@ -387,6 +384,21 @@ internal sealed class ClientIntrinsics : IIntrinsic
                 || result.FindLibraryType("IDbTransaction") is not null
             );
         return isClient ? connection.GetClient(result) : Value.Unknown;
+    }
+
+    /// <summary>Makes a remote call optional if the library does not report its failure.</summary>
+    private static CallScope LimitByModel(Call call, Connection connection, CallScope scope)
+    {
+        var models = scope.Graph.Dependencies.Models;
+        if (models.IsSpared(call.ReceiverType?.Name ?? "", call.Name))
+        {
+            return scope.LimitTo(Need.Soft, "the library tolerates its failure, but responds more slowly");
+        }
+
+        var isFireAndForget = call
+            .Values.OfType<EnumMember>()
+            .Any(flag => GetLibraries(connection, models).Any(library => library.FireAndForgetFlags.Contains(flag.Name)));
+        return isFireAndForget ? scope.LimitTo(Need.Soft, "the call does not wait for a response") : scope;
     }
 
     /// <summary>Returns true for a call that stores an expression, which a worker runs later.</summary>
