@@ -152,7 +152,7 @@ internal sealed class Condition : IEquatable<Condition>
 
         if (evaluate(_variable) is { } value)
         {
-            return GetCase(_variable, value ? TrueText : null).Substitute(evaluate);
+            return GetCase(value ? TrueText : null).Substitute(evaluate);
         }
 
         var cases = Array.ConvertAll(_cases, @case => (@case.Value, @case.Then.Substitute(evaluate)));
@@ -246,12 +246,26 @@ internal sealed class Condition : IEquatable<Condition>
             return left;
         }
 
-        var variable = left._variable.CompareTo(right._variable) <= 0 ? left._variable : right._variable;
-        var cases = left.GetValues(variable)
-            .Union(right.GetValues(variable))
+        var order = left._variable.CompareTo(right._variable);
+        if (order != 0)
+        {
+            return order < 0 ? left.CombineBranches(right, absorbing) : right.CombineBranches(left, absorbing);
+        }
+
+        var cases = left
+            ._cases.Concat(right._cases)
+            .Select(@case => @case.Value)
+            .Distinct()
             .OrderBy(value => value, StringComparer.Ordinal)
-            .Select(value => (value, Combine(left.GetCase(variable, value), right.GetCase(variable, value), absorbing)));
-        return CreateNode(variable, [.. cases], Combine(left.GetCase(variable, null), right.GetCase(variable, null), absorbing));
+            .Select(value => (value, Combine(left.GetCase(value), right.GetCase(value), absorbing)));
+        return CreateNode(left._variable, [.. cases], Combine(left._otherwise!, right._otherwise!, absorbing));
+    }
+
+    /// <summary>Combines each branch with a condition that tests only later variables.</summary>
+    private Condition CombineBranches(Condition later, Condition absorbing)
+    {
+        var cases = Array.ConvertAll(_cases, @case => (@case.Value, Combine(@case.Then, later, absorbing)));
+        return CreateNode(_variable!, cases, Combine(_otherwise!, later, absorbing));
     }
 
     /// <summary>Substitutes the variables for which the fact leaves one branch.</summary>
@@ -280,16 +294,6 @@ internal sealed class Condition : IEquatable<Condition>
         return _cases.Aggregate(_otherwise!.FindChoice(), static (found, @case) => found ?? @case.Then.FindChoice());
     }
 
-    private IEnumerable<string> GetValues(ConditionVariable variable) =>
-        _variable!.CompareTo(variable) == 0 ? _cases.Select(@case => @case.Value) : [];
-
-    private Condition GetCase(ConditionVariable variable, string? value)
-    {
-        if (_variable!.CompareTo(variable) != 0)
-        {
-            return this;
-        }
-
-        return Array.Find(_cases, @case => @case.Value == value).Then ?? _otherwise!;
-    }
+    /// <summary>Returns the branch for a value of the outermost variable.</summary>
+    private Condition GetCase(string? value) => Array.Find(_cases, @case => @case.Value == value).Then ?? _otherwise!;
 }
