@@ -56,7 +56,6 @@ internal sealed class Startup : IIntrinsic
         if (LibraryCalls.StartsHost(call))
         {
             scope.Graph.HostCondition = scope.Graph.HostCondition.Or(scope.FullCondition);
-            scope.Node.StartsHost = true;
             return Value.Unknown;
         }
 

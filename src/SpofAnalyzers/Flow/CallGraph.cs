@@ -187,6 +187,11 @@ internal sealed class CallGraph
             ReachedTypes.Add(type.Definition);
         }
 
+        if (scope.Node.Context.Body.HasSyntaxErrors)
+        {
+            scope.AddUnresolvedCall("the code has a syntax error");
+        }
+
         usage.Activations.Push(scope.Node.Context);
         _depth++;
         if (!TrySpend(StepsPerNode) || !new BodyInterpreter(this, scope.Node).TryEvaluate())

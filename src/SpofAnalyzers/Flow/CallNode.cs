@@ -94,8 +94,8 @@ internal sealed class CallNode(int id, CallingContext? context)
     /// <summary>The variables when the body returns, if it has <c>out</c> or <c>ref</c> parameters.</summary>
     public FlowState? ExitState { get; set; }
 
-    /// <summary>True if the body itself starts the host.</summary>
-    public bool StartsHost { get; set; }
+    /// <summary>True if the body makes a call without which it has failed; see <see cref="LibraryCalls.IsSuccessCall"/>.</summary>
+    public bool HasSuccessCall { get; set; }
 
     /// <summary>The objects that the body has created, by expression, member name and loop iteration.</summary>
     public Dictionary<(SyntaxNode, string, int), Instance> Allocations => _allocations ??= [];

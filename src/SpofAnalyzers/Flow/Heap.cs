@@ -185,7 +185,7 @@ internal sealed class Heap(CallGraph graph)
         }
 
         // Counters change through operators and references, which are not indexed.
-        return value is Constant { Content: not (string or bool) }
+        return (value is Constant { Content: not (string or bool) } && !instance.IsFailureResult)
             || (
                 instance.HasEscaped && member.DeclaredAccessibility == Accessibility.Public && value is not (Instance or Function)
             )

@@ -14,6 +14,9 @@ internal sealed class StoredDelegates(CallGraph graph)
     /// <summary>Returns the name under which a class keeps the functions of its collections.</summary>
     public static string GetCollectionName(CallScope scope) => scope.Node.Context?.Body.Method?.ContainingType.Name + "[]";
 
+    /// <summary>Returns the name under which the channels of the program keep the delegates of a type.</summary>
+    public static string GetChannelName(ClosedType? delegateType) => $"channel:{delegateType?.Id}";
+
     /// <summary>Records the functions among the alternatives of a stored value.</summary>
     public void Add(string name, Value value)
     {
@@ -34,7 +37,8 @@ internal sealed class StoredDelegates(CallGraph graph)
             target = inner;
         }
 
-        foreach (var name in new[] { target?.GetLastToken().ValueText ?? "", GetCollectionName(scope) })
+        string[] names = [target?.GetLastToken().ValueText ?? "", GetCollectionName(scope), GetChannelName(call.ReceiverType)];
+        foreach (var name in names)
         {
             var node = _invocations.GetOrAdd(name, _ => (graph.CreateScope(call.Syntax), [])).Scope.Node;
             scope.AsCallback().LimitTo(Need.Unknown, "the target of the delegate could not be determined").AddEdge(node);

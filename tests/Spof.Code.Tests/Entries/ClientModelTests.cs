@@ -15,4 +15,42 @@ public sealed class ClientModelTests
 
         Assert.StartsWith($"GET /: {expected}\n", needs, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("\"Harbor\"", " Ships if FeatureManagement:Harbor is not false")]
+    [InlineData("args[0]", " Ships")]
+    public async Task A_feature_flag_turns_a_call_off_only_where_a_setting_disables_it(string flag, string expected)
+    {
+        var route = $"""
+            app.MapGet("/", async (Microsoft.FeatureManagement.IFeatureManager flags, NpgsqlDataSource ships) =>
+                await flags.IsEnabledAsync({flag}) ? await ships.CountAsync() : null);
+            """;
+
+        Assert.StartsWith($"GET /:{expected}\n", await Harbour.NeedsAsync("", route), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_route_that_reads_a_secret_requires_the_vault()
+    {
+        var needs = await Harbour.NeedsAsync(
+            """services.AddSingleton(new SecretClient(new Uri(settings["Vault"]!), null));""",
+            """app.MapGet("/", async (SecretClient vault) => await vault.GetSecretAsync("key")); app.MapGet("/other", () => 1);""",
+            "",
+            ("Usings.cs", "global using Azure.Security.KeyVault.Secrets;")
+        );
+
+        Assert.StartsWith("GET /: Vault\nGET /other:\n", needs, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_recurring_job_of_a_missing_package_requires_what_its_method_calls()
+    {
+        var needs = await Harbour.NeedsAsync(
+            """services.AddHangfire(jobs => jobs.UsePostgreSqlStorage(settings["Jobs"]));""",
+            """app.Services.GetRequiredService<IRecurringJobManager>().AddOrUpdate<Census>("daily", job => job.RunAsync(), "0 0 * * *");""",
+            "public class Census(Weather weather) { public async Task RunAsync() => await weather.NowAsync(); }"
+        );
+
+        Assert.Contains("job Census.RunAsync: Jobs, Weather\n", needs + "\n", StringComparison.Ordinal);
+    }
 }

@@ -135,4 +135,99 @@ public sealed class ImplicitCallTests
                 """
             )
         );
+
+    private const string PilotPolicy = """
+        services.AddAuthorization(options => options.AddPolicy("pilot", policy => policy.AddRequirements(new Pilot())));
+        """;
+
+    private static string CreateHandler(string body) =>
+        $$"""
+            public class Pilot : IAuthorizationRequirement;
+            public class PilotHandler(NpgsqlDataSource ships) : AuthorizationHandler<Pilot>
+            {
+                protected override async Task HandleRequirementAsync(AuthorizationHandlerContext context, Pilot pilot) { {{body}} }
+            }
+            """;
+
+    [Theory]
+    [InlineData("try { await ships.CountAsync(); context.Succeed(pilot); } catch { context.Fail(); }", "Ships")]
+    [InlineData("try { await ships.CountAsync(); context.Succeed(pilot); } catch { }", "Ships")]
+    [InlineData("try { await ships.CountAsync(); } catch { } context.Succeed(pilot);", "Ships (Soft)")]
+    [InlineData("context.Succeed(pilot); try { await ships.CountAsync(); } catch { }", "Ships (Soft)")]
+    public async Task An_authorization_handler_that_does_not_succeed_denies_the_request(string body, string expected)
+    {
+        var route = """app.MapGet("/", () => 1).RequireAuthorization("pilot");""";
+
+        var needs = await Harbour.NeedsAsync(PilotPolicy, route, CreateHandler(body));
+
+        Assert.StartsWith($"GET /: {expected}\n", needs, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_page_requires_the_policy_that_a_convention_gives_to_its_folder()
+    {
+        var needs = await Harbour.NeedsAsync(
+            PilotPolicy
+                + """services.AddRazorPages(o => o.Conventions.AuthorizeFolder("/Dock", "pilot").AllowAnonymousToPage("/Dock/Open"));""",
+            "app.MapRazorPages();",
+            CreateHandler("await ships.CountAsync(); context.Succeed(pilot);"),
+            ("Pages/Dock/List.cshtml", "@page"),
+            ("Pages/Dock/Open.cshtml", "@page"),
+            ("Pages/Docking.cshtml", "@page")
+        );
+
+        Assert.StartsWith("GET /Dock/List: Ships\nGET /Dock/Open:\nGET /Docking:\n", needs, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("new Reply(System.Net.HttpStatusCode.ServiceUnavailable)", "Weather")]
+    [InlineData("new Reply(System.Net.HttpStatusCode.NoContent)", "Weather (Soft)")]
+    public async Task A_status_code_that_a_handler_chooses_reaches_the_response(string reply, string expected)
+    {
+        var routes = $$"""
+            app.MapGet("/", async (Weather weather) => Results.StatusCode((int)(await ReadAsync(weather)).Code));
+            static async Task<Reply> ReadAsync(Weather weather)
+            {
+                try { await weather.NowAsync(); return new(System.Net.HttpStatusCode.OK); } catch { return {{reply}}; }
+            }
+            """;
+
+        var needs = await Harbour.NeedsAsync("", routes, "public record Reply(System.Net.HttpStatusCode Code);");
+
+        Assert.StartsWith($"GET /: {expected}\n", needs, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_delegate_in_a_channel_runs_in_the_worker_and_not_in_the_route()
+    {
+        var needs = await Harbour.NeedsAsync(
+            "services.AddSingleton(Channel.CreateUnbounded<Func<Task>>()).AddHostedService<Crane>();",
+            """app.MapPost("/", async (Channel<Func<Task>> work, Weather weather) => await work.Writer.WriteAsync(weather.NowAsync));""",
+            """
+            public class Crane(Channel<Func<Task>> work) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken token) { while (true) await (await work.Reader.ReadAsync(token))(); }
+            }
+            """,
+            ("Usings.cs", "global using System.Threading.Channels;")
+        );
+
+        Assert.StartsWith("POST /:\nbackground Crane: Weather (Unknown)\n", needs, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("class Store : Acme.RepositoryBase { public async Task<int> ReadAsync() => 1; }", false)]
+    [InlineData("class Store : Acme.RepositoryBase { }", true)]
+    [InlineData("class Store { public async Task<int> ReadAsync() { var count = ; return 1; } }", true)]
+    public async Task A_method_that_is_inherited_from_a_missing_package_or_has_a_syntax_error_is_unresolved(
+        string store,
+        bool isUnresolved
+    )
+    {
+        var route = """app.MapGet("/", async (Store store) => await store.ReadAsync());""";
+
+        var program = await Harbour.ReadAsync("services.AddScoped<Store>();", route, store);
+
+        Assert.Equal(isUnresolved, !program.Entries[0].Unknowns.IsEmpty);
+    }
 }

@@ -42,7 +42,9 @@ internal static class RazorPages
                     }
 
                     filters.AddTo(scope, instance, attributes);
-                    entries.Add(web.CreateEndpoint(EntryCategory.Route, name, scope, mapping, attributes));
+                    entries.Add(
+                        web.CreateEndpoint(EntryCategory.Route, name, scope, mapping, attributes, GetConventions(page, graph))
+                    );
                 }
             }
         }
@@ -61,21 +63,60 @@ internal static class RazorPages
             .OfType<InvocationExpressionSyntax>()
             .Any(call => TreeNames.NameOf(call) == "Page");
 
-    private static IEnumerable<string> GetPaths(ClosedType page, CallGraph graph)
+    /// <summary>Returns the area of a page, which is empty outside of areas, and its name, such as <c>/Admin/Index</c>.</summary>
+    private static (string Area, string Name)? Locate(ClosedType page)
     {
         var file = RazorViews.GetPath(page);
         var start = file.LastIndexOf(Folder, StringComparison.OrdinalIgnoreCase);
-        if (start < 0 || page.GetAttributes().FirstOrDefault(attribute => attribute.Is("Route")) is not { } directive)
+        if (start < 0)
         {
-            yield break;
+            return null;
         }
 
-        var name = "/" + RouteNames.RemoveSuffix(file.Substring(start + Folder.Length), RazorViews.Extension);
         var areaStart = file.LastIndexOf(Areas, start, StringComparison.OrdinalIgnoreCase);
         var area =
             areaStart < 0 || areaStart + Areas.Length > start
                 ? ""
                 : file.Substring(areaStart + Areas.Length, start - areaStart - Areas.Length);
+        return (area, "/" + RouteNames.RemoveSuffix(file.Substring(start + Folder.Length), RazorViews.Extension));
+    }
+
+    /// <summary>Translates the authorization conventions of a page, such as <c>AuthorizeFolder</c>, into endpoint conventions.</summary>
+    private static IEnumerable<Call> GetConventions(ClosedType page, CallGraph graph)
+    {
+        var (area, name) = Locate(page)!.Value;
+        var scope = area.Length == 0 ? "" : "Area";
+        var pathPosition = area.Length == 0 ? 0 : 1;
+        foreach (
+            var (prefix, convention) in new[] { ("Authorize", "RequireAuthorization"), ("AllowAnonymousTo", "AllowAnonymous") }
+        )
+        {
+            foreach (var call in graph.Log.Find($"{prefix}{scope}Page", $"{prefix}{scope}Folder"))
+            {
+                var isInArea = area.Length == 0 || area.Equals(call[0].AsString, StringComparison.OrdinalIgnoreCase);
+                var path = call[pathPosition].AsString?.TrimEnd('/');
+                if (isInArea && path is not null && (name + "/").StartsWith(path + "/", StringComparison.OrdinalIgnoreCase))
+                {
+                    yield return call with
+                    {
+                        Name = convention,
+                        Arguments = Call.CreateArguments(call.Values.Skip(pathPosition + 1)),
+                    };
+                }
+            }
+        }
+    }
+
+    private static IEnumerable<string> GetPaths(ClosedType page, CallGraph graph)
+    {
+        if (
+            Locate(page) is not var (area, name)
+            || page.GetAttributes().FirstOrDefault(attribute => attribute.Is("Route")) is not { } directive
+        )
+        {
+            yield break;
+        }
+
         var template = directive.ToCall(graph)[0].AsString ?? "";
         var folderPath = name.EndsWith("/Index", StringComparison.OrdinalIgnoreCase)
             ? name.Substring(0, name.Length - "Index".Length)

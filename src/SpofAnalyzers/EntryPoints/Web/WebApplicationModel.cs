@@ -66,7 +66,8 @@ internal sealed class WebApplicationModel
         string name,
         CallScope scope,
         Call? mapping,
-        IEnumerable<AttributeData> attributes
+        IEnumerable<AttributeData> attributes,
+        IEnumerable<Call>? pageConventions = null
     )
     {
         var entry = new Entry(category, name, scope)
@@ -75,7 +76,7 @@ internal sealed class WebApplicationModel
             Attributes = [.. attributes],
             Condition = mapping?.Condition ?? Condition.True,
         };
-        var conventions = GetConventions(mapping);
+        List<Call> conventions = [.. GetConventions(mapping), .. pageConventions ?? []];
         foreach (var filter in conventions.Where(call => call.Name is "AddEndpointFilter" or "AddEndpointFilterFactory"))
         {
             Pipeline.AddEndpointFilter(filter, scope.When(filter.Condition.Assume(entry.Condition)));

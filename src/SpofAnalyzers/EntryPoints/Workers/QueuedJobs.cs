@@ -25,10 +25,7 @@ internal static class QueuedJobs
                 {
                     var scope = graph.CreateScope(call.Syntax);
                     scope.AddRemoteCall(new(store, call.Syntax));
-                    scope.Invoke(
-                        job,
-                        call.TypeArguments is [var type] ? Handlers.Create(type, scope, isWorker: true) : Value.Unknown
-                    );
+                    Run(call, job, scope);
                     entries[name] = new(EntryCategory.Job, Consumers.GetName(EntryCategory.Job, name), scope);
                 }
             }
@@ -37,9 +34,26 @@ internal static class QueuedJobs
         return [.. entries.Values];
     }
 
+    /// <summary>The lambda of an unbound call discards its task, so the method that it names is called instead.</summary>
+    private static void Run(Call call, Closure job, CallScope scope)
+    {
+        var owner = call.TypeArguments is [var type] ? Handlers.Create(type, scope, isWorker: true) : Value.Unknown;
+        if (!call.IsBound && !owner.IsUnknown && GetWork(job) is { } work && TreeNames.NameOf(work) is { } method)
+        {
+            scope.CallByName(owner, method);
+        }
+        else
+        {
+            scope.Invoke(job, owner);
+        }
+    }
+
+    private static InvocationExpressionSyntax? GetWork(Closure job) =>
+        (job.Body.Syntax as LambdaExpressionSyntax)?.ExpressionBody as InvocationExpressionSyntax;
+
     private static string? GetName(Call call, Closure job)
     {
-        if (job.Body.Syntax is not LambdaExpressionSyntax { ExpressionBody: InvocationExpressionSyntax work })
+        if (GetWork(job) is not { } work)
         {
             return null;
         }

@@ -47,9 +47,10 @@ internal sealed partial class BodyInterpreter
         var scope = CreateScope(operation, edges);
         _graph.Observer?.Invoke(scope.Point!);
         var result = _graph.Dispatcher.Dispatch(call, scope);
-        if (LibraryCalls.StartsHost(call))
+        if (LibraryCalls.IsSuccessCall(call))
         {
-            Store(HostStartedKey, Value.True);
+            _node.HasSuccessCall = true;
+            Store(SucceededKey, Value.True);
         }
 
         return ApplyAbort(_scenario is null ? result : ApplyFailure(edges, result));

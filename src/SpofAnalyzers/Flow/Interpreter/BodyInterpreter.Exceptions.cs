@@ -6,7 +6,7 @@ namespace SpofAnalyzers.Flow;
 internal sealed partial class BodyInterpreter
 {
     private static readonly object CaughtKey = new();
-    private static readonly object HostStartedKey = new();
+    private static readonly object SucceededKey = new();
 
     /// <summary>The exception that is leaving the current operation. Only a failure pass sets it.</summary>
     private Thrown? _thrown;
@@ -172,7 +172,7 @@ internal sealed partial class BodyInterpreter
     private void RecordReturn(Value value, FlowState state, BasicBlock block)
     {
         var isCaused = IsHandlingOutage(state, block);
-        if (_node.StartsHost && state[HostStartedKey].IsUnknown && !IsAfterHostStart())
+        if (_node.HasSuccessCall && state[SucceededKey].IsUnknown && !FailsAfterSuccess())
         {
             _scenario!.Exits.Add(new(new ErrorValue(isCaused), state.Condition, block));
             return;
@@ -186,7 +186,7 @@ internal sealed partial class BodyInterpreter
         }
     }
 
-    private bool IsAfterHostStart() => !_scenario!.Start.State[HostStartedKey].IsUnknown;
+    private bool FailsAfterSuccess() => !_scenario!.Start.State[SucceededKey].IsUnknown;
 
     /// <summary>Replaces the result of a call with the effect that the unavailable dependency has on it.</summary>
     private Value ApplyFailure(List<CallEdge> edges, Value result)

@@ -258,10 +258,12 @@ internal sealed partial class BodyInterpreter
             return value.Map(option => TestType(option, conversion.Type).WhenTrue.IsFalse ? Value.Null : option);
         }
 
-        return
-            conversion.Conversion.IsNumeric || (value is EnumMember && conversion.Type?.SpecialType == SpecialType.System_Int32)
-            ? Value.Unknown
-            : value;
+        if (value is EnumMember member && conversion.Type?.SpecialType == SpecialType.System_Int32)
+        {
+            return member.Number is { } number ? new Constant(number) : Value.Unknown;
+        }
+
+        return conversion.Conversion.IsNumeric ? Value.Unknown : value;
     }
 
     private Value EvaluateBinary(IBinaryOperation binary)

@@ -13,7 +13,7 @@ internal static class Operators
         }
 
         var member = type.GetMembers().OfType<IFieldSymbol>().FirstOrDefault(field => content.Equals(field.ConstantValue));
-        return member is null ? Value.Unknown : new EnumMember(member.Name);
+        return member is null ? Value.Unknown : new EnumMember(member.Name) { Number = content as int? };
     }
 
     /// <summary>Returns a constant as a setting would spell it; null for any other value. Null is spelled as an empty text.</summary>

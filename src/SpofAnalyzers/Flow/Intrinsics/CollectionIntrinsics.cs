@@ -47,6 +47,12 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             return Add(call, scope);
         }
 
+        if (call is { Name: "WriteAsync" or "TryWrite", ReceiverType: { Name: "ChannelWriter", Arguments: [var item] } })
+        {
+            scope.Graph.Dispatcher.Delegates.Add(StoredDelegates.GetChannelName(item), call[0]);
+            return Value.Unknown;
+        }
+
         if (call.Receiver is not Instance { Elements: not null } collection)
         {
             return null;

@@ -30,9 +30,20 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
             "IsDevelopment" when call.Arguments.IsEmpty => Value.False,
             "IsProduction" or "IsStaging" when call.Arguments.IsEmpty => TestEnvironment(call.Name.Substring("Is".Length)),
             "IsEnvironment" when call[0].AsString is { } name => TestEnvironment(name),
+            "IsEnabledAsync" when IsFeatureManager(call.ReceiverType) && call[0].AsString is { } flag => TestFeature(flag),
             "EnvironmentName" when call.Kind == CallKind.Get => new Setting(EnvironmentKey),
             _ => null,
         };
+    }
+
+    private static bool IsFeatureManager(ClosedType? type) =>
+        type is { IsSource: false, Name: "IFeatureManager" or "IFeatureManagerSnapshot" or "IVariantFeatureManager" };
+
+    /// <summary>A flag that no file sets can be on, because flags usually come from a configuration service.</summary>
+    private static Test TestFeature(string flag)
+    {
+        var setting = new Setting("FeatureManagement:" + flag);
+        return new(setting.Is("false").Not(), setting.Is("true").Not());
     }
 
     private static Value TestEnvironment(string name) =>

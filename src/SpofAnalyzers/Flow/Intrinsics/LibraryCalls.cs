@@ -43,6 +43,10 @@ internal static class LibraryCalls
             }
         && (call.ReceiverType is { IsMissing: false } type ? Hosts.Contains(type.Name) : call.Previous?.Name == "Build");
 
+    /// <summary>Returns true for a call that its caller has to reach in order to succeed: it starts the host or grants access.</summary>
+    public static bool IsSuccessCall(Call call) =>
+        StartsHost(call) || call is { Name: "Succeed", ReceiverType.Name: "AuthorizationHandlerContext" };
+
     public static bool IsSetupName(string name) =>
         Array.Exists(SetupPrefixes, prefix => name.StartsWith(prefix, StringComparison.Ordinal));
 

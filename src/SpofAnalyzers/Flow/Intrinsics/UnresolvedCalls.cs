@@ -24,9 +24,17 @@ internal static class UnresolvedCalls
         }
     }
 
-    /// <summary>Returns the missing type of a service, of a new object or of a static method; null for other calls.</summary>
+    /// <summary>Returns the missing type or base type of a service, of a new object or of a static method; null for other calls.</summary>
     private static ClosedType? FindMissingOwner(Call call, CallScope scope)
     {
+        if (
+            call.Receiver is Instance { Type.IsSource: true, IsPinned: true } service
+            && !service.Equals(scope.Node.Context?.This)
+        )
+        {
+            return service.Type.Supertypes.FirstOrDefault(type => type.IsMissing);
+        }
+
         if (call.Receiver is Instance { Type.IsMissing: true } instance)
         {
             return instance.IsPinned || instance.IsExact ? instance.Type : null;

@@ -45,6 +45,10 @@ internal sealed class MethodBody
 
     public bool IsIterator => Captured.Iterators.Contains(Syntax);
 
+    /// <summary>True if the parser has skipped or invented code, so that the graph can lack calls.</summary>
+    public bool HasSyntaxErrors =>
+        Syntax.ContainsDiagnostics && Syntax.GetDiagnostics().Any(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error);
+
     /// <summary>Binds a declaration. Returns null if the compiler provides no control-flow graph for it.</summary>
     public static MethodBody? Create(SyntaxNode code, SemanticModel model, CancellationToken cancellationToken)
     {

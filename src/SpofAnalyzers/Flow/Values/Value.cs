@@ -49,7 +49,15 @@ internal sealed record Marker(string Name) : Value;
 internal sealed record Constant(object? Content) : Value;
 
 /// <summary>A member of an enumeration. Settings refer to it by name.</summary>
-internal sealed record EnumMember(string Name) : Value;
+internal sealed record EnumMember(string Name) : Value
+{
+    /// <summary>The value of a member of an <c>int</c> enumeration; null for others.</summary>
+    public int? Number { get; init; }
+
+    public bool Equals(EnumMember? other) => other?.Name == Name;
+
+    public override int GetHashCode() => Name.GetHashCode();
+}
 
 /// <summary>A configuration value, or a section.</summary>
 /// <param name="Key">The key with ':' separators, or the name of the environment variable. It is empty for the root.</param>
