@@ -33,6 +33,7 @@ internal sealed class Spof2018() : OperationRule(Rule)
         if (
             operation is not IInvocationOperation { TargetMethod.DeclaringSyntaxReferences.IsEmpty: true } read
             || !IsOfCache(read)
+            || HasObviousHandler(read, context)
         )
         {
             return null;
@@ -63,6 +64,21 @@ internal sealed class Spof2018() : OperationRule(Rule)
     }
 
     private static bool IsOfCache(IInvocationOperation call) => Caches.Contains(call.Receiver()?.Type?.Name);
+
+    /// <summary>
+    /// Returns true if a handler of the client's exception neither throws nor returns. Most reads have one, and the exception flow
+    /// would cost the editor several milliseconds for each.
+    /// </summary>
+    private static bool HasObviousHandler(IInvocationOperation read, FactContext context) =>
+        LocalExceptionFlow
+            .GetTryStatements(read)
+            .SelectMany(statement => statement.Catches)
+            .Any(clause =>
+                !clause.Handler.Descendants().Any(operation => operation is IThrowOperation or IReturnOperation)
+                && Failure
+                    .GetForServerCall(read, context)
+                    .Exceptions.Any(name => context.Compilation.HasImplicitConversion(context.Type(name), clause.ExceptionType))
+            );
 
     private static bool IsSource(IInvocationOperation call) =>
         call.Syntax is InvocationExpressionSyntax
