@@ -17,9 +17,9 @@ public sealed class ClientModelTests
     }
 
     [Theory]
-    [InlineData("\"Harbor\"", " Ships if FeatureManagement:Harbor is not false")]
+    [InlineData("\"Harbor\"", " Ships if FeatureManagement:Harbor is not false, Ships (Unknown)")]
     [InlineData("args[0]", " Ships")]
-    public async Task A_feature_flag_turns_a_call_off_only_where_a_setting_disables_it(string flag, string expected)
+    public async Task A_call_behind_a_feature_flag_is_unknown_where_a_setting_disables_the_flag(string flag, string expected)
     {
         var route = $"""
             app.MapGet("/", async (Microsoft.FeatureManagement.IFeatureManager flags, NpgsqlDataSource ships) =>

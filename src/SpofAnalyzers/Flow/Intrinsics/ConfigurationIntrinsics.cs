@@ -39,11 +39,12 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
     private static bool IsFeatureManager(ClosedType? type) =>
         type is { IsSource: false, Name: "IFeatureManager" or "IFeatureManagerSnapshot" or "IVariantFeatureManager" };
 
-    /// <summary>A flag that no file sets can be on, because flags usually come from a configuration service.</summary>
+    /// <summary>A flag can be turned on without a deployment, so a call behind a disabled one is unknown instead of absent.</summary>
     private static Test TestFeature(string flag)
     {
         var setting = new Setting("FeatureManagement:" + flag);
-        return new(setting.Is("false").Not(), setting.Is("true").Not());
+        var isTurnedOn = Condition.Test(new(VariableKind.Choice, setting.Key, "it is behind a feature flag that is turned off"));
+        return new(setting.Is("false").Not().Or(isTurnedOn), setting.Is("true").Not());
     }
 
     private static Value TestEnvironment(string name) =>
