@@ -144,7 +144,11 @@ internal sealed class ExceptionFlow(CallGraph graph)
 
     private static Value MarkAsFailureResult(Value result)
     {
-        (result as Instance)?.IsFailureResult = true;
+        if (result is Instance instance)
+        {
+            instance.IsFailureResult = instance.ReportsFailure = true;
+        }
+
         return result;
     }
 
@@ -383,9 +387,14 @@ internal sealed class ExceptionFlow(CallGraph graph)
     /// <summary>Returns the effect of a dependency on a call; <see cref="PossibleFailure"/> if that is unknown, and null if it has none.</summary>
     private Value? FindEffect(List<CallEdge> edges, RemoteDependency? dependency)
     {
+        if (dependency is null)
+        {
+            return null;
+        }
+
         var outages = edges
             .SelectMany(edge => GetOutagesAt(edge, since: 0))
-            .Where(found => dependency?.IsSameServerAs(found.Outage.Dependency) == true)
+            .Where(found => dependency.IsSameServerAs(found.Outage.Dependency))
             .ToList();
         var certain = outages
             .Where(found => found is { Outage: { Limit: Need.Hard, Effect: not Marker }, Details.Condition.IsTrue: true })

@@ -39,17 +39,19 @@ internal static class Widening
     /// <summary>Returns true if a value is, or contains, something that can decide which remote calls are made.</summary>
     /// <param name="value">The value.</param>
     /// <param name="depth">How many nested objects are searched.</param>
-    /// <param name="countsServices">False to ignore services, which can be resolved again by their type.</param>
-    private static bool IsSignificant(Value value, int depth, bool countsServices) =>
+    /// <param name="contexts">The number of contexts that the callee has. With more of them, fewer objects are kept.</param>
+    private static bool IsSignificant(Value value, int depth, int contexts) =>
         value switch
         {
             Function or Setting or TypeValue or Thrown or Faulted => true,
             ErrorValue error => error.IsCausedByOutage,
             TextValue text => text.Parts.Any(part => part is Setting),
-            Union union => union.Options.Any(option => IsSignificant(option.Value, depth, countsServices)),
-            Instance { Connection: not null } or Instance { Section: not null } or Instance { IsFailureResult: true } => true,
-            Instance { IsPinned: true } => countsServices,
-            Instance instance => depth > 0 && instance.Contents.Any(content => IsSignificant(content, depth - 1, countsServices)),
+            Union union => union.Options.Any(option => IsSignificant(option.Value, depth, contexts)),
+            Instance { Connection: not null } or Instance { Section: not null } or Instance { ReportsFailure: true } => true,
+            Instance { IsFailureResult: true }
+                when contexts < InterpreterLimits.ServiceContexts || ResultIntrinsics.IsError(value) => true,
+            Instance { IsPinned: true } => contexts < InterpreterLimits.ServiceContexts,
+            Instance instance => depth > 0 && instance.Contents.Any(content => IsSignificant(content, depth - 1, contexts)),
             _ => false,
         };
 
@@ -75,7 +77,7 @@ internal static class Widening
         value switch
         {
             Constant { Content: null or bool } or Instance { IsPinned: true } => value,
-            _ when IsSignificant(value, InterpreterLimits.ObjectDepth, contexts < InterpreterLimits.ServiceContexts) => value,
+            _ when IsSignificant(value, InterpreterLimits.ObjectDepth, contexts) => value,
             Constant { Content: string } or TextValue or EnumMember when contexts < InterpreterLimits.StringContexts => value,
             Constant or TextValue or EnumMember => Value.Unknown,
             Instance instance => GetPlaceholder(instance, types),

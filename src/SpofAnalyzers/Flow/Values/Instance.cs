@@ -32,6 +32,9 @@ internal sealed record Instance(ClosedType? Type) : Value
     /// <summary>True for an object that a method creates or returns after a failure. Its callers see it as that method left it.</summary>
     public bool IsFailureResult { get; set; }
 
+    /// <summary>True if a body returns it instead of its normal result, so that its members tell callers about the failure.</summary>
+    public bool ReportsFailure { get; set; }
+
     /// <summary>True once library code, which can change its properties, has received the object.</summary>
     public bool HasEscaped { get; set; }
 
