@@ -143,14 +143,11 @@ internal sealed class ProjectReading(ProjectFile file)
         };
         Facts = FactExtractor.Extract(context, Sources.Written, cancellationToken);
         State = FactMap.StateOf(Facts, File);
-        var judged =
-            options.ApplicationKind == ApplicationKind.Client
-                ? []
-                : CatalogueJudge
-                    .JudgeCompilation(context, Facts, Sources.Written, Configuration.Texts.Select(t => t.Path), cancellationToken)
-                    .Select(f => f.In(Compilation))
-                    .OfType<RuleFinding>()
-                    .ToArray();
+        var judged = CatalogueJudge
+            .JudgeCompilation(context, Facts, Sources.Written, Configuration.Texts.Select(t => t.Path), cancellationToken)
+            .Select(f => f.In(Compilation))
+            .OfType<RuleFinding>()
+            .ToArray();
         var shown = judged.Select(f => Suppressions.Apply(f, Compilation)).ToArray();
         Suppressed = [.. judged.Where((f, i) => shown[i] is null && !f.IsOpen).Select(f => f.Rule.Id)];
         var mapped = shown

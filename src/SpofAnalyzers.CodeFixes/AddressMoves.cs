@@ -23,24 +23,20 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange)
     /// <summary>The text of the file with all that has moved.</summary>
     public SourceText? Settings { get; private set; } = settings;
 
-    /// <summary>What takes the place of the address, and what that is called; null where the code cannot read configuration.</summary>
+    /// <summary>Plans the fix of one address; null where a place that uses it cannot read configuration.</summary>
     /// <param name="diagnostic">What was reported.</param>
     /// <param name="node">The innermost node that it covers.</param>
     /// <param name="model">The document's.</param>
     /// <param name="title">The only kind wanted; null for either.</param>
-    public (LiteralExpressionSyntax Address, ExpressionSyntax Read, string Title)? Next(
-        Diagnostic diagnostic,
-        SyntaxNode node,
-        SemanticModel model,
-        string? title = null
-    )
+    public AddressMove? Next(Diagnostic diagnostic, SyntaxNode node, SemanticModel model, string? title = null)
     {
         node = node is ArgumentSyntax argument ? argument.Expression : node;
         if (
             node is not LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression } literal
             || !diagnostic.Properties.TryGetValue("host", out var host)
             || host is null
-            || ConfigurationInScope.Find(literal, model) is not { } configuration
+            || AddressUses.Find(literal, model) is not { Places.Count: > 0 } uses
+            || uses.Places.Any(place => ConfigurationInScope.Find(place, model) is null)
         )
         {
             return null;
@@ -49,30 +45,29 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange)
         // A connection string with a password belongs into a secret store, not into a file of the repository.
         var text = literal.Token.ValueText;
         var (section, name) = (Section(text), Name(host));
-        if (
-            canChange
-            && Settings is not null
-            && Redaction.Text(text) == text
-            && AppSettings.With(Settings, section, name, text, _defaults) is var (changed, moved)
-        )
-        {
-            if (title is not null and not Move)
-            {
-                return null;
-            }
-
-            Settings = changed;
-            return (literal, ConfigurationInScope.Read(configuration, moved, literal, model), Move);
-        }
-
-        if (title is not null and not Default)
+        var moved =
+            canChange && Settings is not null && !Redaction.LooksSecret(text)
+                ? AppSettings.With(Settings, section, name, text, _defaults)
+                : null;
+        var kind = moved is null ? Default : Move;
+        if (title is not null && title != kind)
         {
             return null;
         }
 
+        if (moved is var (changed, movedKey))
+        {
+            Settings = changed;
+            return new(
+                kind,
+                uses.Places.ToDictionary(place => place, place => ConfigurationInScope.Read(movedKey, place, model)),
+                uses.Declaration
+            );
+        }
+
         var key = AppSettings.FreeKey(Settings, section, name, text, _defaults);
         _defaults[key] = text;
-        return (literal, ConfigurationInScope.ReadOr(configuration, key, literal), Default);
+        return new(kind, uses.Places.ToDictionary(place => place, place => ConfigurationInScope.ReadOr(key, place, model)), null);
     }
 
     private static string Section(string text) =>
@@ -86,6 +81,39 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange)
         var labels = host.Split('.');
         var label = labels.Length > 2 && Array.IndexOf(PlainLabels, labels[0]) >= 0 ? labels[1] : labels[0];
         var name = string.Concat(KeyWords.SplitIntoWords(label).Select(w => char.ToUpperInvariant(w[0]) + w.Substring(1)));
-        return name.Length == 0 ? "Remote" : name;
+        return name.Length == 0 || char.IsDigit(name[0]) ? "Remote" : name;
+    }
+}
+
+/// <summary>The edits that make code read one address from configuration.</summary>
+/// <param name="Title">The kind of fix.</param>
+/// <param name="Reads">The expressions to replace, with their replacements.</param>
+/// <param name="Removed">The declaration of a constant that is no longer used; null if there is none.</param>
+internal sealed record AddressMove(string Title, Dictionary<ExpressionSyntax, ExpressionSyntax> Reads, SyntaxNode? Removed)
+{
+    /// <summary>Applies several moves to the file that they were planned for.</summary>
+    public static SyntaxNode Apply(SyntaxNode root, IReadOnlyList<AddressMove> moves)
+    {
+        var reads = moves.SelectMany(move => move.Reads).ToDictionary(read => read.Key, read => read.Value);
+        var removed = moves.Select(move => move.Removed).OfType<SyntaxNode>().ToList();
+        var tracked = root.TrackNodes(removed.Concat(reads.Keys));
+        var current = reads.ToDictionary(read => tracked.GetCurrentNode(read.Key)!, read => read.Value);
+        tracked = tracked.ReplaceNodes(current.Keys, (old, _) => current[old].WithTriviaFrom(old));
+        foreach (var declaration in removed)
+        {
+            tracked = Remove(tracked, tracked.GetCurrentNode(declaration)!);
+        }
+
+        return tracked;
+    }
+
+    /// <summary>The code behind a declaration keeps the blank lines that stood before it.</summary>
+    private static SyntaxNode Remove(SyntaxNode root, SyntaxNode declaration)
+    {
+        var hasOnlyBlankLines = declaration.GetLeadingTrivia().All(trivia => trivia.IsKind(SyntaxKind.EndOfLineTrivia));
+        return root.RemoveNode(
+            declaration,
+            hasOnlyBlankLines ? SyntaxRemoveOptions.KeepLeadingTrivia : SyntaxRemoveOptions.KeepUnbalancedDirectives
+        )!;
     }
 }

@@ -10,6 +10,16 @@ internal static class Code
 
     public static StatementSyntax Statement(string text) => Finished(SyntaxFactory.ParseStatement(text));
 
+    public static MemberDeclarationSyntax Member(string text) => Finished(SyntaxFactory.ParseMemberDeclaration(text)!);
+
+    /// <summary>Returns a name, with a number if that is needed, that no symbol has at a position.</summary>
+    public static string FindFreeName(string name, SemanticModel model, int position) =>
+        Enumerable
+            .Range(2, int.MaxValue - 2)
+            .Select(number => name + number)
+            .Prepend(name)
+            .First(candidate => model.LookupSymbols(position, name: candidate).IsEmpty);
+
     private static T Finished<T>(T node)
         where T : SyntaxNode =>
         node.ReplaceNodes(

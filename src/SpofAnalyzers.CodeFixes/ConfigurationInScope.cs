@@ -1,3 +1,5 @@
+using Spof.Text;
+
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>Finds how the code at a place can read configuration.</summary>
@@ -70,18 +72,17 @@ internal static class ConfigurationInScope
             : read;
     }
 
-    /// <summary>The read of a key in place of a text: never null, by <c>!</c> where the compiler would warn.</summary>
-    public static ExpressionSyntax Read(string configuration, string key, SyntaxNode place, SemanticModel model) =>
-        Code.Expression(
-            model.GetNullableContext(place.SpanStart).WarningsEnabled()
-                ? Indexed(configuration, key) + "!"
-                : Indexed(configuration, key)
-        );
-
-    /// <summary>The read of a key with the text that stands at the place as its default.</summary>
-    public static ExpressionSyntax ReadOr(string configuration, string key, LiteralExpressionSyntax place)
+    /// <summary>The read of a key in place of a text: never null, by <c>!</c> where the compiler would warn. The place must be able to read configuration.</summary>
+    public static ExpressionSyntax Read(string key, SyntaxNode place, SemanticModel model)
     {
-        var read = Code.Expression(Or(configuration, key, place.Token.Text));
+        var read = ReadKey(key, place, model);
+        return Code.Expression(model.GetNullableContext(place.SpanStart).WarningsEnabled() ? read + "!" : read);
+    }
+
+    /// <summary>The read of a key with the text that stands at the place as its default. The place must be able to read configuration.</summary>
+    public static ExpressionSyntax ReadOr(string key, ExpressionSyntax place, SemanticModel model)
+    {
+        var read = Code.Expression($"{ReadKey(key, place, model)} ?? {place}");
         return
             place.Parent
                 is ArgumentSyntax
@@ -94,6 +95,11 @@ internal static class ConfigurationInScope
     }
 
     public static string Or(string configuration, string key, string fallback) => Indexed(configuration, key) + " ?? " + fallback;
+
+    private static string ReadKey(string key, SyntaxNode place, SemanticModel model) =>
+        key.StartsWith(ConfigurationKey.ConnectionStrings, StringComparison.Ordinal)
+            ? ConnectionString(key.Substring(ConfigurationKey.ConnectionStrings.Length), place, model)!
+            : Indexed(Find(place, model)!, key);
 
     private static string Indexed(string configuration, string key) =>
         configuration + "[" + SymbolDisplay.FormatLiteral(key, quote: true) + "]";

@@ -78,18 +78,11 @@ internal sealed class FixAllAddresses : FixAllProvider
         string? title
     )
     {
-        var reads = new Dictionary<SyntaxNode, ExpressionSyntax>();
-        foreach (var diagnostic in diagnostics.OrderBy(d => d.Location.SourceSpan.Start))
-        {
-            if (
+        var planned = diagnostics
+            .OrderBy(diagnostic => diagnostic.Location.SourceSpan.Start)
+            .Select(diagnostic =>
                 moves.Next(diagnostic, root.FindNode(diagnostic.Location.SourceSpan, getInnermostNodeForTie: true), model, title)
-                is var (address, read, _)
-            )
-            {
-                reads[address] = read;
-            }
-        }
-
-        return root.ReplaceNodes(reads.Keys, (address, _) => reads[address].WithTriviaFrom(address));
+            );
+        return AddressMove.Apply(root, [.. planned.OfType<AddressMove>()]);
     }
 }

@@ -1,4 +1,6 @@
 using Microsoft.CodeAnalysis.CodeActions;
+using Microsoft.CodeAnalysis.Text;
+using Spof.Text;
 
 namespace SpofAnalyzers.CodeFixes;
 
@@ -20,43 +22,88 @@ internal sealed class FixAllPlaces : FixAllProvider
 
     public override async Task<CodeAction?> GetFixAsync(FixAllContext fixAllContext)
     {
-        if (IsRepeatable(fixAllContext.CodeActionEquivalenceKey))
+        var actions = await FindActionsAsync(fixAllContext).ConfigureAwait(false);
+        var key = IsRepeatable(fixAllContext.CodeActionEquivalenceKey)
+            ? fixAllContext.CodeActionEquivalenceKey
+            : actions.Select(action => action.EquivalenceKey).FirstOrDefault(IsRepeatable);
+        actions = actions.FindAll(action => action.EquivalenceKey == key);
+        if (key is null || actions.Count == 0)
         {
-            return await Batch.GetFixAsync(fixAllContext).ConfigureAwait(false);
+            return null;
         }
 
-        return await FirstKeyAsync(fixAllContext).ConfigureAwait(false) is { } key
-            ? await Batch.GetFixAsync(WithKey(fixAllContext, key)).ConfigureAwait(false)
-            : null;
+        return CodeAction.Create(actions[0].Title, token => ApplyAsync(WithKey(fixAllContext, key), actions, token), key);
     }
 
     private static bool IsRepeatable(string? key) => key is not null and not OnePlace;
 
-    private static async Task<string?> FirstKeyAsync(FixAllContext context)
+    private static async Task<List<CodeAction>> FindActionsAsync(FixAllContext context)
     {
+        var actions = new List<CodeAction>();
         foreach (var diagnostic in await DiagnosticsAsync(context).ConfigureAwait(false))
         {
-            if (context.Solution.GetDocument(diagnostic.Location.SourceTree) is not { } document)
+            if (context.Solution.GetDocument(diagnostic.Location.SourceTree) is { } document)
             {
-                continue;
-            }
-
-            var keys = new List<string?>();
-            var offer = new CodeFixContext(
-                document,
-                diagnostic,
-                (action, _) => keys.Add(action.EquivalenceKey),
-                context.CancellationToken
-            );
-            await context.CodeFixProvider.RegisterCodeFixesAsync(offer).ConfigureAwait(false);
-            if (keys.Find(IsRepeatable) is { } key)
-            {
-                return key;
+                var offer = new CodeFixContext(
+                    document,
+                    diagnostic,
+                    (action, _) => actions.Add(action),
+                    context.CancellationToken
+                );
+                await context.CodeFixProvider.RegisterCodeFixesAsync(offer).ConfigureAwait(false);
             }
         }
 
-        return null;
+        return actions;
     }
+
+    /// <summary>The batch fixer merges changes to source files only, so those to configuration files are merged here.</summary>
+    private static async Task<Solution> ApplyAsync(
+        FixAllContext context,
+        List<CodeAction> actions,
+        CancellationToken cancellationToken
+    )
+    {
+        var original = context.Solution;
+        var changes = new Dictionary<TextDocument, HashSet<TextChange>>();
+        foreach (var action in actions)
+        {
+            var changed = await GetSolutionAsync(action, cancellationToken).ConfigureAwait(false) ?? original;
+            foreach (
+                var id in changed
+                    .GetChanges(original)
+                    .GetProjectChanges()
+                    .SelectMany(project => project.GetChangedAdditionalDocuments())
+            )
+            {
+                var file = original.GetAdditionalDocument(id)!;
+                var before = await file.GetTextAsync(cancellationToken).ConfigureAwait(false);
+                var after = await changed.GetAdditionalDocument(id)!.GetTextAsync(cancellationToken).ConfigureAwait(false);
+                changes.GetOrNew(file).UnionWith(after.GetTextChanges(before));
+            }
+        }
+
+        var batch = await Batch.GetFixAsync(context).ConfigureAwait(false);
+        var solution = await GetSolutionAsync(batch, cancellationToken).ConfigureAwait(false) ?? original;
+        foreach (var file in changes.Keys)
+        {
+            var text = await file.GetTextAsync(cancellationToken).ConfigureAwait(false);
+            solution = solution.WithAdditionalDocumentText(
+                file.Id,
+                text.WithChanges(changes[file].OrderBy(change => change.Span))
+            );
+        }
+
+        return solution;
+    }
+
+    private static async Task<Solution?> GetSolutionAsync(CodeAction? action, CancellationToken cancellationToken) =>
+        action is null
+            ? null
+            : (await action.GetOperationsAsync(cancellationToken).ConfigureAwait(false))
+                .OfType<ApplyChangesOperation>()
+                .FirstOrDefault()
+                ?.ChangedSolution;
 
     /// <summary>What is reported in the scope that was asked for.</summary>
     public static async Task<IEnumerable<Diagnostic>> DiagnosticsAsync(FixAllContext context)

@@ -3,11 +3,11 @@ using Microsoft.CodeAnalysis.CodeActions;
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// SPOF1001: reads the address from configuration. It moves to <c>appsettings.json</c> where the compiler is given that file and the host can write it;
+/// SPOF1001 and SPOF1002: reads the address from configuration. It moves to <c>appsettings.json</c> where the compiler is given that file and the host can write it;
 /// else it stays as the default, so that the program goes on as before.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof1001CodeFix))]
-public sealed class Spof1001CodeFix() : SpofCodeFix("SPOF1001")
+public sealed class Spof1001CodeFix() : SpofCodeFix("SPOF1001", "SPOF1002")
 {
     public override FixAllProvider? GetFixAllProvider() => FixAllAddresses.Instance;
 
@@ -17,14 +17,12 @@ public sealed class Spof1001CodeFix() : SpofCodeFix("SPOF1001")
         var moves = await FixAllAddresses.MovesOfAsync(project, context.CancellationToken).ConfigureAwait(false);
         if (
             await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is { } model
-            && moves.Next(diagnostic, node, model) is var (address, read, title)
+            && moves.Next(diagnostic, node, model) is { } move
         )
         {
-            var solution = context
-                .Document.WithSyntaxRoot(root.ReplaceNode(address, read.WithTriviaFrom(address)))
-                .Project.Solution;
+            var solution = context.Document.WithSyntaxRoot(AddressMove.Apply(root, [move])).Project.Solution;
             var changed = FixAllAddresses.WithSettings(solution, project, moves);
-            context.RegisterCodeFix(CodeAction.Create(title, _ => Task.FromResult(changed), title), diagnostic);
+            context.RegisterCodeFix(CodeAction.Create(move.Title, _ => Task.FromResult(changed), move.Title), diagnostic);
         }
     }
 }

@@ -44,7 +44,7 @@ public sealed class Spof1004CodeFix() : SpofCodeFix("SPOF1004")
                 when literal.FirstAncestorOrSelf<InvocationExpressionSyntax>()
                     is { Expression: MemberAccessExpressionSyntax { Name.Identifier.ValueText: "GetBySystemName" } }:
                 OfferReplacement(context, diagnostic, Title, root, node, () =>
-                    ConfigurationInScope.ReadOr(configuration, Key, literal).WithTriviaFrom(node)
+                    ConfigurationInScope.ReadOr(Key, literal, model).WithTriviaFrom(node)
                 );
                 break;
         }

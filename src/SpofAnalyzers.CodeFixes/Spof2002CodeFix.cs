@@ -6,7 +6,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2002CodeFix))]
 public sealed class Spof2002CodeFix() : SpofCodeFix("SPOF2002")
 {
-    protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
         if (Value(diagnostic, "removeSetting") is { } setting)
         {
@@ -32,8 +32,10 @@ public sealed class Spof2002CodeFix() : SpofCodeFix("SPOF2002")
         {
             OfferReplacement(context, diagnostic, title, root, literal, () => literal.With(text));
         }
-
-        return Task.CompletedTask;
+        else
+        {
+            await SettingsEdit.TryOfferAsync(context, diagnostic, value => Change(diagnostic, value)).ConfigureAwait(false);
+        }
     }
 
     private static (string Title, string Text)? Change(Diagnostic diagnostic, string text)

@@ -14,8 +14,9 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
 
     private const string Title = "Retry transient faults with EnableRetryOnFailure";
 
-    private const string GuardedTitle =
-        "Retry transient faults with EnableRetryOnFailure (move explicit transactions into an execution strategy)";
+    private const string StrategyTitle = "Retry until the host list has a primary";
+
+    private const string TransactionHint = " (move explicit transactions into an execution strategy)";
 
     private const string Warning =
         "A retrying execution strategy throws for transactions that start outside 'CreateExecutionStrategy().Execute'.";
@@ -32,7 +33,13 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
             return;
         }
 
-        diagnostic.Properties.TryGetValue("errorNumber", out var errorNumber);
+        if (diagnostic.Properties.ContainsKey(Spof2003.HostList))
+        {
+            OfferStrategy(context, diagnostic, root, operation, options, model);
+            return;
+        }
+
+        diagnostic.Properties.TryGetValue(Spof2003.ErrorNumber, out var errorNumber);
         if (diagnostic.AdditionalLocations.Count > 0)
         {
             if (
@@ -54,14 +61,48 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
             return;
         }
 
-        if (!diagnostic.Properties.ContainsKey("transactions"))
+        if (!diagnostic.Properties.ContainsKey(Spof2003.Transactions))
         {
             OfferReplacement(context, diagnostic, Title, root, call, () => retrying);
             return;
         }
 
         var warned = retrying.WithAdditionalAnnotations(WarningAnnotation.Create(Warning));
-        Offer(context, diagnostic, GuardedTitle, () => root.ReplaceNode(call, warned), repeatable: false);
+        Offer(context, diagnostic, Title + TransactionHint, () => root.ReplaceNode(call, warned), repeatable: false);
+    }
+
+    /// <summary>Replaces or adds the retries with a strategy that also covers a host list, and declares its class if that is missing.</summary>
+    private static void OfferStrategy(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        SyntaxNode root,
+        IInvocationOperation operation,
+        IParameterSymbol options,
+        SemanticModel model
+    )
+    {
+        var call = (InvocationExpressionSyntax)operation.Syntax;
+        var argument = Code.FindFreeName("dependencies", model, call.SpanStart);
+        var setStrategy = $"ExecutionStrategy({argument} => new {FailoverStrategy.Name}({argument}))";
+        var changed = diagnostic.AdditionalLocations switch
+        {
+            [] => WithRetries(call, operation, options, setStrategy, model, context.CancellationToken),
+            [var place] when place.SourceTree == root.SyntaxTree && call.Span.Contains(place.SourceSpan) =>
+                FailoverStrategy.Replace(call, place, setStrategy),
+            _ => null,
+        };
+        if (changed is not null)
+        {
+            var isRepeatable = !diagnostic.Properties.ContainsKey(Spof2003.Transactions);
+            var title = isRepeatable ? StrategyTitle : StrategyTitle + TransactionHint;
+            Offer(
+                context,
+                diagnostic,
+                title,
+                () => FailoverStrategy.Declare(root.ReplaceNode(call, changed), model, call.SpanStart),
+                isRepeatable
+            );
+        }
     }
 
     /// <summary>The arguments by which the strategy learns of the error; older versions take them only with all others, here with their defaults.</summary>
@@ -113,7 +154,12 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         if (given is null)
         {
             var name = FreeName(options.Name, model, call.SpanStart);
-            return call.AddArgumentListArguments(Named(options.Name, Code.Expression($"{name} => {name}.{enable}")));
+            var callback = Code.Expression($"{name} => {name}.{enable}");
+            var arguments = call.ArgumentList.Arguments;
+            var isNext =
+                arguments.All(argument => argument.NameColon is null)
+                && options.Ordinal == operation.Arguments.Count(a => a.ArgumentKind != ArgumentKind.DefaultValue);
+            return call.AddArgumentListArguments(isNext ? SyntaxFactory.Argument(callback) : Named(options.Name, callback));
         }
 
         return

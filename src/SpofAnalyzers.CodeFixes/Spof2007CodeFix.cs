@@ -8,7 +8,7 @@ public sealed class Spof2007CodeFix() : SpofCodeFix("SPOF2007")
 {
     private const string Title = "Remove the direct connection";
 
-    protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
         if (TextLiteral.LiteralAtDiagnostic(diagnostic, root) is { } literal && Without(literal.Token.ValueText) is { } text)
         {
@@ -30,8 +30,12 @@ public sealed class Spof2007CodeFix() : SpofCodeFix("SPOF2007")
             SyntaxNode removed = statement.Parent is GlobalStatementSyntax global ? global : statement;
             Offer(context, diagnostic, Title, () => root.RemoveNode(removed, SyntaxRemoveOptions.KeepUnbalancedDirectives)!);
         }
-
-        return Task.CompletedTask;
+        else
+        {
+            await SettingsEdit
+                .TryOfferAsync(context, diagnostic, value => Without(value) is { } fixedValue ? (Title, fixedValue) : null)
+                .ConfigureAwait(false);
+        }
     }
 
     /// <summary>The connection string without the option; null when it has none.</summary>

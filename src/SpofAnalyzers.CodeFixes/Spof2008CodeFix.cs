@@ -2,19 +2,17 @@ using Microsoft.CodeAnalysis.Formatting;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF2008: lets the multiplexer connect later, in its text or in its options.</summary>
+/// <summary>SPOF2008: lets the multiplexer connect later, in its text, its options or its configuration file.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2008CodeFix))]
 public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
 {
     private const string Title = "Keep reconnecting until Redis is available (abortConnect=false)";
 
-    protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
         if (TextLiteral.LiteralAtDiagnostic(diagnostic, root) is { } literal)
         {
-            var text =
-                TextLiteral.Without(literal.Token.ValueText, ',', "abortConnect").TrimEnd(',', ' ') + ",abortConnect=false";
-            OfferReplacement(context, diagnostic, Title, root, literal, () => literal.With(text));
+            OfferReplacement(context, diagnostic, Title, root, literal, () => literal.With(WithOption(literal.Token.ValueText)));
         }
         else if (
             diagnostic.AdditionalLocations.FirstOrDefault() is { IsInSource: true } place
@@ -24,8 +22,36 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
         {
             OfferReplacement(context, diagnostic, Title, root, creation, () => WithSetting(creation));
         }
+        else if (
+            !await SettingsEdit.TryOfferAsync(context, diagnostic, value => (Title, WithOption(value))).ConfigureAwait(false)
+        )
+        {
+            await OfferCallbackAsync(context, diagnostic, root, node).ConfigureAwait(false);
+        }
+    }
 
-        return Task.CompletedTask;
+    private static string WithOption(string configuration) =>
+        TextLiteral.Without(configuration, ',', "abortConnect").TrimEnd(',', ' ') + ",abortConnect=false";
+
+    /// <summary>Sets the option in code, where the deployment supplies the text and the library has the overload.</summary>
+    private static async Task OfferCallbackAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    {
+        if (
+            node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { ArgumentList.Arguments.Count: 1 } call
+            || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
+        )
+        {
+            return;
+        }
+
+        var name = Code.FindFreeName("options", model, call.SpanStart);
+        var changed = call.AddArgumentListArguments(
+            SyntaxFactory.Argument(Code.Expression($"{name} => {name}.AbortOnConnectFail = false"))
+        );
+        if (model.GetSpeculativeSymbolInfo(call.SpanStart, changed, SpeculativeBindingOption.BindAsExpression).Symbol is not null)
+        {
+            OfferReplacement(context, diagnostic, Title, root, call, () => changed);
+        }
     }
 
     private static BaseObjectCreationExpressionSyntax WithSetting(BaseObjectCreationExpressionSyntax creation)

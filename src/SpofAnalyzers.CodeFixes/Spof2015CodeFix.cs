@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF2015: makes a durable queue one that a majority of the broker's nodes keeps.</summary>
+/// <summary>SPOF2015: declares a durable queue that a majority of the broker's nodes keeps.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2015CodeFix))]
 public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
 {
@@ -12,36 +12,45 @@ public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
 
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        if (node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { ArgumentList: var list } && IsDurable(list))
+        if (
+            node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { ArgumentList: var list }
+            && MakeDurable(list) is { } durable
+            && AddQueueType(durable) is { } quorum
+        )
         {
-            var given = list.Arguments.FirstOrDefault(a =>
-                a.Expression.IsKind(SyntaxKind.NullLiteralExpression)
-                && a.NameColon is null or { Name.Identifier.ValueText: "arguments" }
-            );
-            if (given is not null)
-            {
-                OfferReplacement(context, diagnostic, Title, root, given.Expression, () => Code.Expression(Arguments));
-            }
-            else if (
-                list.Arguments.Count >= 4
-                && list.Arguments.Skip(4).All(a => a.NameColon is { Name.Identifier.ValueText: not "arguments" })
-            )
-            {
-                var name = SyntaxFactory.NameColon("arguments").WithTrailingTrivia(SyntaxFactory.Space);
-                OfferReplacement(context, diagnostic, Title, root, list, () =>
-                    list.AddArguments(SyntaxFactory.Argument(name, default, Code.Expression(Arguments)))
-                );
-            }
+            OfferReplacement(context, diagnostic, Title, root, list, () => quorum);
         }
 
         return Task.CompletedTask;
     }
 
-    /// <summary>A quorum queue must be durable; whether another one may become so is for its owner to say.</summary>
-    private static bool IsDurable(ArgumentListSyntax list) =>
-        list.Arguments.FirstOrDefault(a => a.NameColon?.Name.Identifier.ValueText == "durable") is { } named
-            ? named.Expression.IsKind(SyntaxKind.TrueLiteralExpression)
-            : list.Arguments.Count > 1
-                && list.Arguments[1] is { NameColon: null, Expression: var second }
-                && second.IsKind(SyntaxKind.TrueLiteralExpression);
+    /// <summary>A quorum queue must be durable. Returns null if the argument is not a literal.</summary>
+    private static ArgumentListSyntax? MakeDurable(ArgumentListSyntax list)
+    {
+        var argument = list.Arguments.FirstOrDefault(a => a.NameColon?.Name.Identifier.ValueText == "durable")
+            ?? list.Arguments.Skip(1).Take(1).FirstOrDefault(a => a.NameColon is null);
+        return argument?.Expression is LiteralExpressionSyntax literal
+            ? list.ReplaceNode(literal, SyntaxFactory.LiteralExpression(SyntaxKind.TrueLiteralExpression).WithTriviaFrom(literal))
+            : null;
+    }
+
+    /// <summary>Returns null if the call already has arguments for the queue, which its owner has to extend.</summary>
+    private static ArgumentListSyntax? AddQueueType(ArgumentListSyntax list)
+    {
+        var given = list.Arguments.FirstOrDefault(a =>
+            a.Expression.IsKind(SyntaxKind.NullLiteralExpression)
+            && a.NameColon is null or { Name.Identifier.ValueText: "arguments" }
+        );
+        if (given is not null)
+        {
+            return list.ReplaceNode(given.Expression, Code.Expression(Arguments));
+        }
+
+        var name = SyntaxFactory.NameColon("arguments").WithTrailingTrivia(SyntaxFactory.Space);
+        return
+            list.Arguments.Count >= 4
+            && list.Arguments.Skip(4).All(a => a.NameColon is { Name.Identifier.ValueText: not "arguments" })
+            ? list.AddArguments(SyntaxFactory.Argument(name, default, Code.Expression(Arguments)))
+            : null;
+    }
 }

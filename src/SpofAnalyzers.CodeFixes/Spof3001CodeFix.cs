@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// SPOF3001: adds the standard resilience handler at the end of the registration. It helps against short disturbances; a fallback for the time
+/// SPOF3001 and SPOF3015: adds the standard resilience handler at the end of the registration. It helps against short disturbances; a fallback for the time
 /// when the third party stays away is the owner's to write.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3001CodeFix))]
-public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001")
+public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
 {
     private const string Title = "Add the standard resilience handler";
     private const string MissingTitle = "Install package " + ResilienceCode.Package + " to add the standard resilience handler";
@@ -13,7 +13,8 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001")
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
         if (
-            BuilderChainSyntax.CallOf(node) is not { } registration
+            diagnostic.Properties.Contains("dependencyKind", "grpc")
+            || BuilderChainSyntax.CallOf(node) is not { } registration
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
             || BuilderChainSyntax.LastBuilder(registration, model, context.CancellationToken) is not { } chain
         )

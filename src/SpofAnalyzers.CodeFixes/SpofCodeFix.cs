@@ -2,11 +2,11 @@ using Microsoft.CodeAnalysis.CodeActions;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Base of the fixes: one rule, found by its id, and the node that the diagnostic points at.</summary>
-/// <param name="rule">Id of the rule.</param>
-public abstract class SpofCodeFix(string rule) : CodeFixProvider
+/// <summary>Base of the fixes: the rules, found by their IDs, and the node that the diagnostic points at.</summary>
+/// <param name="rules">The IDs of the rules that it fixes.</param>
+public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
 {
-    public sealed override ImmutableArray<string> FixableDiagnosticIds { get; } = ImmutableArray.Create(rule);
+    public sealed override ImmutableArray<string> FixableDiagnosticIds { get; } = ImmutableArray.Create(rules);
 
     /// <summary>Where many places are fixed at once. Overridden with null by fixes that must not be repeated; a single action without a key is left out.</summary>
     public override FixAllProvider? GetFixAllProvider() => FixAllPlaces.Instance;

@@ -131,7 +131,21 @@ public sealed class NameMatchTests
         var (candidates, bound, matched) = Calls(model);
         Assert.Equal((1, candidates), (matched, bound + matched));
         Assert.DoesNotContain(model.Gaps, g => g.Reason.Contains("could not be resolved", StringComparison.Ordinal));
-        Assert.Empty(model.Findings);
+        Assert.DoesNotContain(model.Findings, finding => finding.RuleId != "SPOF2003");
+    }
+
+    [Theory]
+    [InlineData("SPOF2003", "builder.Services.AddDbContext<Db>(o => o.UseMySQL(args[0]));")]
+    [InlineData(null, "builder.Services.AddDbContext<Db>(o => o.UseMySQL(args[0], m => m.EnableRetryOnFailure()));")]
+    [InlineData("SPOF4004", "builder.Services.AddIdentityServer().AddDeveloperSigningCredential();")]
+    [InlineData(
+        null,
+        "if (builder.Environment.IsDevelopment()) builder.Services.AddIdentityServer().AddDeveloperSigningCredential();"
+    )]
+    public async Task A_call_into_a_missing_package_is_reported_if_its_name_proves_the_problem(string? rule, string statement)
+    {
+        var model = await Read(Start + statement, "Acme.MySql");
+        Assert.Equal(rule, model.Findings.SingleOrDefault(finding => finding.Level == FindingLevel.Warning)?.RuleId);
     }
 
     [Theory]

@@ -140,7 +140,6 @@ public sealed class SuppressionTests
     [InlineData("spof.allowed_hosts = api.stripe.com")]
     [InlineData("spof.internal_domains = stripe.com")]
     [InlineData("spof.application_kind = tool")]
-    [InlineData("spof.application_kind = client")]
     public async Task Options_of_the_rules_count(string option)
     {
         using var shop = Shop().With(".editorconfig", "[*.cs]\n" + option);

@@ -11,6 +11,25 @@ namespace SpofAnalyzers.Corpus;
 /// <summary>Writes <c>docs/precision.md</c> from what the rules said about the corpus.</summary>
 internal static class PrecisionPage
 {
+    /// <summary>First-try figures cannot be computed again, because the rules have changed since.</summary>
+    private const string BlindRounds = """
+        ## Blind rounds
+
+        Hard-coded endpoints, stores, remote calls and state were labelled by reading, before the rules saw the code. The labels are in
+        `tests/SpofAnalyzers.Corpus/Labels`. Only warnings count. The target is recall 0.80 and precision 0.90 at the first try; no round reached it.
+
+        | round | repositories | recall | precision | main cause of the misses |
+        |---|---|---|---|---|
+        | 1 | dev-store, sharebook-backend, Moonglade | 0.36 | 0.80 | addresses of third parties, which are Info by design |
+        | 2 | Remotely, Carsties, MODiX | 0.36 | 0.90 | registries of connections; clients of an agent program |
+        | 3 | Skinet, linkdotnet/Blog, tasvideos | 0.64 | 0.90 | contexts whose provider is not restored or is chosen by a setting |
+        | 4 | GZCTF, Mango_Microservices, osu-server-spectator | 0.61 | 0.89 | state in a generic store and in hand-written queues of one program |
+
+        From round 3 on, the only address of a third party is labelled as debatable and is not scored.
+
+
+        """;
+
     public static async Task<string> WriteAsync()
     {
         var shapes = await ShapeVerdicts.RunAsync();
@@ -32,6 +51,7 @@ internal static class PrecisionPage
 
             """.ReplaceLineEndings("\n")
         );
+        page.Append(BlindRounds.ReplaceLineEndings("\n"));
         Shapes(page);
         Rules(page, [.. shapes, .. state], real);
         Places(page);
@@ -86,7 +106,8 @@ internal static class PrecisionPage
     {
         page.Append(
             "\n## Places in public code\n\nPlaces of public repositories, retyped as small programs with names of our own (`tests/SpofAnalyzers.Corpus/Places`); every rule reads each of them. *Wanted*: an engineer on"
-                + " call would want the warning.\n*False* and *missed* are counted for warnings, as the rules first read the places and after they were mended. What only informs is no alarm.\n\n"
+                + " call would want the warning.\n*False* and *missed* are counted for warnings, as the rules first read the places and after they were mended. What only informs is no alarm.\n"
+                + "A warning of another rule at a place was judged after the run, so only the ten places of a rule are a first try.\n\n"
                 + "| rule | places | wanted | false at first | missed at first | false now | missed now |\n|---|---|---|---|---|---|---|\n"
         );
         foreach (var rule in AllRules.ById.Keys)

@@ -61,7 +61,7 @@ public sealed class ConsumerBuild(PackedPackage package) : IAsyncLifetime
             """
         );
         CataloguePackage.Write(package.Feed);
-        Write("spof.catalogue.json", """{ "thirdPartyHosts": { "partner-pay.io": "partner" } }""");
+        Write("spof.catalogue.json", """{ "thirdPartyHosts": { "partner-pay.internal": "partner" } }""");
         foreach (var consumer in Consumers.All)
         {
             consumer.Write(_root);

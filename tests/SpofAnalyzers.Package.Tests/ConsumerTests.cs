@@ -9,14 +9,14 @@ public sealed class ConsumerTests(ConsumerBuild build)
     [Fact]
     public void A_warning_appears_with_its_place_and_the_page_of_the_rule()
     {
-        var found = Assert.Single(build.In("Plain"), r => r.Id == "SPOF3006");
+        var found = Assert.Single(build.In("Strict"), r => r.Id == "SPOF3006");
         Assert.Equal(("warning", "Program.cs", 11), (found.Level, found.File, found.Line));
         Assert.Contains("'Client' keeps its connections", found.Text, StringComparison.Ordinal);
         Assert.Matches(
-            $@"Program\.cs\(11,\d+\): warning SPOF3006: .* \({Regex.Escape(Checkout.PageOf("SPOF3006"))}\) \[.*Plain\.csproj\]",
+            $@"Program\.cs\(11,\d+\): warning SPOF3006: .* \({Regex.Escape(Checkout.PageOf("SPOF3006"))}\) \[.*Strict\.csproj\]",
             build.Output
         );
-        Assert.True(build.IsBuilt("Plain"), build.Output);
+        Assert.True(build.IsBuilt("Strict"), build.Output);
     }
 
     [Fact]
@@ -31,7 +31,7 @@ public sealed class ConsumerTests(ConsumerBuild build)
     [Fact]
     public void Warnings_as_errors_fail_the_build()
     {
-        Assert.Contains("error SPOF3006", Line("WarningsAsErrors"), StringComparison.Ordinal);
+        Assert.Contains("error SPOF3001", Line("WarningsAsErrors"), StringComparison.Ordinal);
         Assert.False(build.IsBuilt("WarningsAsErrors"));
         Assert.NotEqual(0, build.ExitCode);
     }
@@ -82,7 +82,7 @@ public sealed class ConsumerTests(ConsumerBuild build)
     public void A_catalogue_in_a_folder_above_the_project_says_who_is_a_third_party()
     {
         Assert.Contains(
-            "calls 'api.partner-pay.io'",
+            "calls 'api.partner-pay.internal'",
             Assert.Single(build.In("Catalogued"), r => r.Id == "SPOF3001").Text,
             StringComparison.Ordinal
         );
@@ -93,7 +93,7 @@ public sealed class ConsumerTests(ConsumerBuild build)
     [Fact]
     public void A_catalogue_of_a_package_that_follows_the_documentation_reaches_the_compiler()
     {
-        // Only a known third party raises a warning, and only the package's catalog lists this host.
+        // Only the package's catalog lists this internal name as a third party.
         Assert.Equal("warning", build.Level("CatalogueOfPackage", "SPOF3001"));
         Assert.NotEqual("warning", build.Level("NoCatalogue", "SPOF3001"));
     }
@@ -103,7 +103,7 @@ public sealed class ConsumerTests(ConsumerBuild build)
         Assert.DoesNotContain(build.In("TestProject"), r => r.Id.StartsWith("SPOF", StringComparison.Ordinal));
 
     [Theory]
-    [InlineData("Plain", "warning", "warning", "note")]
+    [InlineData("Plain", "note", "warning", "note")]
     [InlineData("None", null, null, null)]
     [InlineData("Minimal", null, "warning", "note")]
     [InlineData("Recommended", "warning", "warning", "note")]
@@ -135,7 +135,7 @@ public sealed class ConsumerTests(ConsumerBuild build)
     public void A_mistyped_preset_is_told_and_changes_nothing()
     {
         Assert.Contains("SpofAnalysisMode is 'strickt'", build.Output, StringComparison.Ordinal);
-        Assert.Equal("warning", build.Level("Mistyped", "SPOF3006"));
+        Assert.Equal("note", build.Level("Mistyped", "SPOF3006"));
     }
 
     [Theory]
@@ -146,7 +146,7 @@ public sealed class ConsumerTests(ConsumerBuild build)
     public void It_runs_on_every_version_of_the_language(string project)
     {
         Assert.True(build.IsBuilt(project), build.Output);
-        Assert.Equal("warning", build.Level(project, "SPOF3006"));
+        Assert.Equal("note", build.Level(project, "SPOF3006"));
     }
 
     /// <summary>Whether its day is over is not for a build to say.</summary>
@@ -174,7 +174,7 @@ public sealed class ConsumerTests(ConsumerBuild build)
         build
             .Output.Split('\n')
             .FirstOrDefault(l =>
-                l.Contains("SPOF3006", StringComparison.Ordinal) && l.Contains(project + ".csproj", StringComparison.Ordinal)
+                l.Contains("SPOF3001", StringComparison.Ordinal) && l.Contains(project + ".csproj", StringComparison.Ordinal)
             )
         ?? "";
 }

@@ -53,7 +53,11 @@ internal static class Consumers
         new("Plain") { Files = [("appsettings.json", Payments), ("Register.cs", Register)] },
         new("EditorConfigError") { Files = [(".editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3006.severity = error\n")] },
         new("EditorConfigNone") { Files = [(".editorconfig", "[*.cs]\ndotnet_diagnostic.SPOF3006.severity = none\n")] },
-        new("WarningsAsErrors") { Properties = "<TreatWarningsAsErrors>true</TreatWarningsAsErrors>" },
+        new("WarningsAsErrors")
+        {
+            Properties = "<TreatWarningsAsErrors>true</TreatWarningsAsErrors>",
+            Files = [("appsettings.json", Payments)],
+        },
         new("TestProject") { Properties = "<IsTestProject>true</IsTestProject>", Files = [("appsettings.json", Payments)] },
         new("NoConfiguration")
         {
@@ -208,7 +212,7 @@ internal static class Consumers
         new(name)
         {
             Properties = properties,
-            Files = [("appsettings.json", """{ "Payments": { "Url": "https://api.partner-pay.io" } }""")],
+            Files = [("appsettings.json", """{ "Payments": { "Url": "https://api.partner-pay.internal" } }""")],
         };
 
     private static Consumer Language(string name, string version, string code) =>

@@ -17,7 +17,7 @@ public sealed class FormatTests(ConsumerBuild build)
             "--diagnostics",
             "SPOF3006",
             "--severity",
-            "warn",
+            "info",
             "--no-restore"
         );
         Assert.True(run.ExitCode == 0, run.Output);

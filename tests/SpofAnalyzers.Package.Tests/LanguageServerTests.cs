@@ -58,7 +58,7 @@ public sealed class LanguageServerTests(ConsumerBuild build)
         );
         var squiggle = Assert.Single(report!["items"]!.AsArray(), d => (string?)d!["code"] == "SPOF3006")!;
         Assert.Equal("new HttpClient()", TextAt(typed, squiggle["range"]!));
-        Assert.Equal(2, (int)squiggle["severity"]!);
+        Assert.Equal(3, (int)squiggle["severity"]!);
         Assert.StartsWith("'JustTyped' keeps its connections", (string?)squiggle["message"], StringComparison.Ordinal);
         Assert.Equal(Checkout.PageOf("SPOF3006"), (string?)squiggle["codeDescription"]!["href"]);
 

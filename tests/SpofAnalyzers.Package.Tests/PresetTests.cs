@@ -10,6 +10,24 @@ public sealed class PresetTests(PackedPackage package)
 {
     private static readonly string[] Flagships = ["SPOF1001", "SPOF2001", "SPOF3001", "SPOF4001"];
 
+    private static readonly string[] Recommended =
+    [
+        "SPOF1005",
+        "SPOF1007",
+        "SPOF2009",
+        "SPOF2011",
+        "SPOF2013",
+        "SPOF2016",
+        "SPOF3002",
+        "SPOF3006",
+        "SPOF3008",
+        "SPOF4004",
+        "SPOF4010",
+        "SPOF5001",
+        "SPOF5003",
+        "SPOF5004",
+    ];
+
     private static readonly DiagnosticDescriptor[] Rules =
     [
         .. typeof(DefaultRulesAnalyzer)
@@ -30,7 +48,7 @@ public sealed class PresetTests(PackedPackage package)
         ["default"] = _ => null,
         // "default" keeps the severity that the rule chooses for the case, and takes it out of what is set for a whole category.
         ["recommended"] = rule =>
-            rule.Id == "SPOF3015" ? "warning"
+            Recommended.Contains(rule.Id) ? "warning"
             : rule.IsEnabledByDefault ? "default"
             : "none",
         ["strict"] = rule => rule.IsEnabledByDefault ? "warning" : "none",

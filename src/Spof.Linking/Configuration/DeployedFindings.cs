@@ -156,6 +156,11 @@ internal static class DeployedFindings
             path = path is null ? null : ConnectionKeywords.Read(text)?.First("datasource", "filename") ?? path;
         }
 
+        if (said is not null && IsCuredByDeployment(said, path, run) && !said.Properties.ContainsKey(CodeFinding.LevelStated))
+        {
+            said = said with { Level = FindingLevel.Note };
+        }
+
         return
             open.WithSeveralInstances is { } consequence
             && (open.Connection is null ? open.Finding : said) is { } finding
@@ -174,6 +179,12 @@ internal static class DeployedFindings
             }
             : said;
     }
+
+    /// <summary>Returns true if a persistent volume holds the files, or if the only instance of a hub needs no backplane.</summary>
+    private static bool IsCuredByDeployment(CodeFinding finding, string? path, RunningProgram run) =>
+        path is not null
+            ? VolumesAt(path, run.Workload).Any()
+            : finding.RuleId == "SPOF4005" && run.Graph.Find(run.Workload.Id)?.Instances.Max == 1;
 
     /// <summary>False where no volume that all instances see can hold the path.</summary>
     private static bool MayShare(string path, Component[] peers, RunningProgram run) =>

@@ -51,6 +51,10 @@ internal sealed class CallSurroundings(FactContext context, CancellationToken ca
         };
     }
 
+    /// <summary>Returns true unless the failure of a call certainly escapes on some path of callers.</summary>
+    public bool MayAlwaysBeHandled(IOperation call, Failure failure) =>
+        ContextsOfCall(call, failure).All(path => path.Outcome is CallOutcome.Substitutes or CallOutcome.Unknown);
+
     /// <summary>The calls that must have failed before this one is made; empty when they are not known, null when there are none.</summary>
     private IReadOnlyList<Location>? FirstsOf(CallContext made, Location self)
     {

@@ -26,6 +26,9 @@ internal sealed class ClientDraft(string name, ClientKind kind, Location locatio
     /// <summary>Typed client and its implementation; for Refit, the interface.</summary>
     public List<INamedTypeSymbol> Types { get; } = [];
 
+    /// <summary>The simple names of the generated gRPC clients that use this registration or channel.</summary>
+    public HashSet<string> GeneratedClients { get; } = [];
+
     public List<AddressFact> Addresses { get; } = [];
 
     public List<CallSite> Calls { get; } = [];

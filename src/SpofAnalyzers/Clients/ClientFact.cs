@@ -70,8 +70,8 @@ internal sealed record ClientFact
     /// <summary>True when a call that introduces it or names its address is not bound to a symbol, but told by its name.</summary>
     public bool IsMatchedByName { get; init; }
 
-    /// <summary>False for what rules leave alone: what is told by its name is no proof, and a library protects its calls in its own way.</summary>
-    public bool IsJudged => !IsMatchedByName && Kind != ClientKind.Library;
+    /// <summary>False for the clients that rules skip: those of vendor libraries, and those matched by name whose setup is unknown.</summary>
+    public bool IsJudged => Kind != ClientKind.Library && !(IsMatchedByName && Resilience.IsPresentOrUnknown);
 
     /// <summary>Simple names of the types by which code asks for a typed client; empty for other clients.</summary>
     public IReadOnlyCollection<string> TypeNames { get; init; } = [];

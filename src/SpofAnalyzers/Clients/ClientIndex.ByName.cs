@@ -3,8 +3,7 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Clients;
 
 /// <content>
-/// Clients of calls that are not bound to a symbol, told by their names. Nothing shows what stands around such a client or what happens when
-/// it fails, so that is left open.
+/// Clients of calls that are not bound to a symbol, matched by name. Their resilience is unknown unless one statement shows all of it.
 /// </content>
 internal sealed partial class ClientIndex
 {
@@ -49,7 +48,16 @@ internal sealed partial class ClientIndex
         draft.IsTakenOver = false; // Callers take over what is bound.
         draft.IsUseShown = false;
         draft.IsGrpc |= method == "AddGrpcClient";
-        draft.Resilience = draft.Resilience.And(ResilienceCombination.Unreadable(operation.NameLocation()));
+        if (!IsUnprotected(call))
+        {
+            draft.Resilience = draft.Resilience.And(ResilienceCombination.Unreadable(operation.NameLocation()));
+        }
+
+        if (method == "AddGrpcClient")
+        {
+            draft.GeneratedClients.Add(name);
+        }
+
         draft.Types.AddRange(
             types
                 .Select(match.TypeOf)
@@ -63,6 +71,28 @@ internal sealed partial class ClientIndex
         }
 
         return true;
+    }
+
+    /// <summary>Returns true if a statement shows the whole builder chain, and nothing in it can add a retry or a timeout.</summary>
+    private static bool IsUnprotected(InvocationExpressionSyntax registration)
+    {
+        var links = Chain(registration).ToList();
+        var names = links.SelectMany(link => link.ArgumentList.DescendantNodes()).OfType<SimpleNameSyntax>();
+        return links[links.Count - 1].Parent is ExpressionStatementSyntax
+            && links
+                .Skip(1)
+                .Select(TreeNames.NameOf)
+                .All(name => ResilienceNames.IsNeutralSetup(name) || name == "ConfigurePrimaryHttpMessageHandler")
+            && !names.Any(name => MayProtect(name.Identifier.ValueText));
+
+        static bool MayProtect(string name) =>
+            name is "Timeout" or "ServiceConfig"
+            || ResilienceNames.Speaks(name)
+            || (
+                char.IsUpper(name.FirstOrDefault())
+                && name.EndsWith("Handler", StringComparison.Ordinal)
+                && name is not ("HttpClientHandler" or "SocketsHttpHandler")
+            );
     }
 
     private bool IsRegistration(InvocationExpressionSyntax call, string method, NameMatch match) =>
@@ -136,6 +166,37 @@ internal sealed partial class ClientIndex
         draft.IsMatchedByName = true;
         draft.Resilience = ResilienceCombination.Unreadable(draft.Location);
         AddAddress(AddClient(draft, operation), address, match);
+        return true;
+    }
+
+    /// <summary>Adds a request of a known client that does not bind, typically because an argument is generated or has a missing type.</summary>
+    private bool CallUnbound(ExpressionSyntax expression, NameMatch match)
+    {
+        if (
+            expression is not InvocationExpressionSyntax call
+            || NameMatch.Receiver(call) is not { } receiver
+            || !_context.Is(match.TypeOf(receiver), HttpMethods.HttpClient)
+            || match.Operation(call) is not { } operation
+            || OfReceiver(match.Operation(receiver)) is not [_, ..] drafts
+        )
+        {
+            return false;
+        }
+
+        var uri = NameMatch.Argument(call.ArgumentList, "requestUri");
+        var address = uri is null ? null : NamedAddress.AddressFromName(uri, match, _context, _cancellationToken);
+        var isAbsolute =
+            address?.Key is not null || address?.Text?.StartsWith("http", StringComparison.OrdinalIgnoreCase) == true;
+        var method = TreeNames.NameOf(call)!;
+        var site = new CallSite(
+            method,
+            !HttpMethods.IsSafe(method),
+            CallOutcome.Propagates,
+            IsPiped: false,
+            isAbsolute ? address : null,
+            call.GetLocation()
+        );
+        drafts.ForEach(draft => AddCall(draft, site, operation));
         return true;
     }
 

@@ -16,7 +16,7 @@ internal sealed partial class ClientIndex
             return;
         }
 
-        foreach (var draft in OfOrigin(ClientOrigin.OriginOfValue(client, _context, _cancellationToken)))
+        foreach (var draft in FindClients(client))
         {
             new ClientSetup(_context, _cancellationToken).Read(draft, assignment);
         }
@@ -45,7 +45,7 @@ internal sealed partial class ClientIndex
     /// <summary>The clients that a receiver is; for a parameter of a method, those that its callers pass.</summary>
     private List<ClientDraft> OfReceiver(IOperation? receiver)
     {
-        var drafts = OfOrigin(ClientOrigin.OriginOfValue(receiver, _context, _cancellationToken)).ToList();
+        var drafts = FindClients(receiver).ToList();
         if (
             drafts.Count == 0
             && receiver?.Core()
@@ -60,10 +60,7 @@ internal sealed partial class ClientIndex
         {
             foreach (var caller in Callers.Get(_context).FindInvocations(method, _cancellationToken))
             {
-                drafts.AddRange(
-                    OfOrigin(ClientOrigin.OriginOfValue(caller.Arguments.Argument(parameter.Name), _context, _cancellationToken))
-                        .Where(d => !drafts.Contains(d))
-                );
+                drafts.AddRange(FindClients(caller.Arguments.Argument(parameter.Name)).Where(d => !drafts.Contains(d)));
             }
         }
 
@@ -91,7 +88,10 @@ internal sealed partial class ClientIndex
         draft.Calls.Add(site);
     }
 
-    private IEnumerable<ClientDraft> OfOrigin(ClientOrigin? origin)
+    private IEnumerable<ClientDraft> FindClients(IOperation? value) =>
+        ClientOrigin.FindAll(value, _context, _cancellationToken).SelectMany(OfOrigin).Distinct();
+
+    private IEnumerable<ClientDraft> OfOrigin(ClientOrigin origin)
     {
         switch (origin)
         {
@@ -148,6 +148,41 @@ internal sealed partial class ClientIndex
             }
         }
     }
+
+    /// <summary>Adds the calls of generated gRPC clients. Their classes are matched by name, because only a build generates them.</summary>
+    private void CallGrpcClients()
+    {
+        foreach (var draft in _drafts.Where(d => d.IsGrpc))
+        {
+            var calls =
+                from type in draft.GeneratedClients
+                from tree in _trees
+                where TreeSummary.SummaryOfFile(tree, _cancellationToken).MayMention(type)
+                from call in TreeNames.NamesInFile(tree, _cancellationToken).AllCalls
+                where IsCallOf(type, call)
+                select call;
+            foreach (var call in calls)
+            {
+                if (_sources.At(call, _cancellationToken) is { } operation)
+                {
+                    var site = new CallSite(
+                        TreeNames.NameOf(call)!,
+                        IsUnsafe: true,
+                        CallOutcome.Propagates,
+                        IsPiped: false,
+                        null,
+                        call.GetLocation()
+                    );
+                    var hasDeadline = call.ArgumentList.DescendantTokens().Any(token => token.ValueText == "deadline");
+                    AddCall(draft, site with { IsLimited = hasDeadline }, operation);
+                }
+            }
+        }
+    }
+
+    private bool IsCallOf(string type, InvocationExpressionSyntax call) =>
+        call.Expression is MemberAccessExpressionSyntax { Name.Identifier.ValueText: not "WithHost" } access
+        && _context.Model(call.SyntaxTree).GetTypeInfo(access.Expression, _cancellationToken).Type?.Name == type;
 
     /// <summary>Finds out what happens when each call fails, and which calls stand in for which.</summary>
     private void Surround()

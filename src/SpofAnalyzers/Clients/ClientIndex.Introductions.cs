@@ -45,6 +45,7 @@ internal sealed partial class ClientIndex
         {
             var draft = OfName(first.Name, ClientKind.Typed, introduction);
             draft.IsGrpc = true;
+            draft.GeneratedClients.Add(first.Name);
             draft.IsUseShown &= first is not ITypeParameterSymbol;
             setup.Read(draft, call);
         }
@@ -108,6 +109,7 @@ internal sealed partial class ClientIndex
                     new ClientDraft(channel.GetContainingTypeName(), ClientKind.AdHoc, channel.NameLocation()) { IsGrpc = true },
                     channel
                 );
+                draft.GeneratedClients.UnionWith(FindGeneratedClients(channel));
                 if (channel.Arguments.Argument("address") is { } address)
                 {
                     draft.Addresses.Add(ValueFlow.ResolveAddress(address, _context, _cancellationToken));
@@ -126,6 +128,15 @@ internal sealed partial class ClientIndex
                 break;
         }
     }
+
+    /// <summary>Returns the names of the classes whose constructors receive a channel, directly or through a local.</summary>
+    private IEnumerable<string> FindGeneratedClients(IInvocationOperation channel) =>
+        from use in ValueFlow.GetDestinations(channel, _context, _cancellationToken) ?? [channel]
+        let creation = (use.Syntax.Parent as ArgumentSyntax)?.Parent?.Parent as BaseObjectCreationExpressionSyntax
+        where creation is not null
+        let name = _context.Model(creation.SyntaxTree).GetTypeInfo(creation, _cancellationToken).Type?.Name
+        where name?.EndsWith("Client", StringComparison.Ordinal) == true
+        select name;
 
     private void ConstructClient(IObjectCreationOperation creation)
     {
@@ -187,9 +198,7 @@ internal sealed partial class ClientIndex
         }
         else
         {
-            draft = rest.Arguments.Argument("client") is { } client
-                ? OfOrigin(ClientOrigin.OriginOfValue(client, _context, _cancellationToken)).FirstOrDefault()
-                : null;
+            draft = rest.Arguments.Argument("client") is { } client ? FindClients(client).FirstOrDefault() : null;
             draft ??= AddClient(
                 new ClientDraft(contract.Name, ClientKind.Refit, rest.NameLocation()) { IsRegistered = false },
                 rest

@@ -47,9 +47,14 @@ internal sealed partial class ClientIndex
         RegisterThroughCalls();
         Visit<ExpressionSyntax, IOperation>(m => m.Constructions, Construct, ConstructNamed);
         Visit<AssignmentExpressionSyntax, ISimpleAssignmentOperation>(m => m.Settings, Set, (_, _) => false);
-        Visit<InvocationExpressionSyntax, IInvocationOperation>(m => m.Calls, Call, CallNamed);
+        Visit<InvocationExpressionSyntax, IInvocationOperation>(
+            m => m.Calls,
+            Call,
+            (call, match) => CallUnbound(call, match) || CallNamed(call, match)
+        );
         VisitLibraries();
         CallInterfaces();
+        CallGrpcClients();
         if (withLibraries)
         {
             CallVendors();

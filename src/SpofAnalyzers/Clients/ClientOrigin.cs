@@ -12,15 +12,24 @@ internal abstract record ClientOrigin
     /// <summary>Handed to a constructor or method of the type: the client of a typed registration.</summary>
     public sealed record Injected(INamedTypeSymbol Type) : ClientOrigin;
 
-    /// <summary>The origin of a value; null when it cannot be followed.</summary>
-    public static ClientOrigin? OriginOfValue(IOperation? value, FactContext context, CancellationToken cancellationToken) =>
+    /// <summary>Returns the origins of a value, such as both arms of a conditional; none if it cannot be followed.</summary>
+    public static IEnumerable<ClientOrigin> FindAll(
+        IOperation? value,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         value is null
-            ? null
+            ? []
             : ValueFlow
-                .SearchOrigins([value], _ => false, context, cancellationToken)
+                .SearchOrigins(
+                    [value],
+                    source => Classify(source, context, cancellationToken) is not null,
+                    context,
+                    cancellationToken
+                )
                 .GetNodes()
                 .Select(source => Classify(source, context, cancellationToken))
-                .FirstOrDefault(origin => origin is not null);
+                .OfType<ClientOrigin>();
 
     private static ClientOrigin? Classify(IOperation value, FactContext context, CancellationToken cancellationToken) =>
         value switch

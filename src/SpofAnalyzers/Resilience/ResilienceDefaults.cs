@@ -161,9 +161,15 @@ internal static class ResilienceDefaults
         CancellationToken cancellationToken
     ) =>
         TreeNames.NameOf(call) is { } name
-        && (ResilienceNames.IsServiceDefaults(name) || ResilienceNames.Speaks(name))
-        && UnboundCalls.Receiver(call, model, cancellationToken) is { } receiver
-        && Array.Exists(SetupTypes, t => context.IsOrInherits(receiver, t));
+        && (
+            IsDefault(call)
+            || ResilienceNames.IsServiceDefaults(name)
+            || (
+                ResilienceNames.Speaks(name)
+                && UnboundCalls.Receiver(call, model, cancellationToken) is { } receiver
+                && Array.Exists(SetupTypes, t => context.IsOrInherits(receiver, t))
+            )
+        );
 
     /// <summary>Their set-up methods are known: none of them touches the clients (<c>AddResiliencePipeline</c>, <c>AddAuthorizationPolicy…</c>).</summary>
     private static bool IsKnownLibrary(IMethodSymbol method)

@@ -20,4 +20,16 @@ internal static class ResilienceNames
 
     /// <summary>Wrappers of the service-defaults kind (<c>AddServiceDefaults</c>, <c>AddContosoServiceDefaults</c>).</summary>
     public static bool IsServiceDefaults(string name) => name.IndexOf("ServiceDefaults", StringComparison.Ordinal) >= 0;
+
+    /// <summary>Returns true for a method of a client builder that protects no call.</summary>
+    public static bool IsNeutralSetup(string? method) =>
+        method
+            is "AddServiceDiscovery"
+                or "UseServiceDiscovery"
+                or "ConfigureHttpClient"
+                or "SetHandlerLifetime"
+                or "RemoveAllLoggers"
+                or "AddDefaultLogger"
+                or "AddHeaderPropagation"
+                or "RedactLoggedHeaders";
 }

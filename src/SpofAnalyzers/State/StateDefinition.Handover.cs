@@ -6,6 +6,8 @@ namespace SpofAnalyzers.State;
 /// </content>
 internal sealed partial class StateDefinition
 {
+    private const string Subscribers = "the waiting subscribers";
+
     /// <summary>Words for what belongs to one process by nature: answers to its own requests, its connections, the handlers that each instance has.</summary>
     private static readonly string[] ProcessWords =
     [
@@ -22,6 +24,9 @@ internal sealed partial class StateDefinition
         "Lock",
         "InFlight",
     ];
+
+    /// <summary>Types and uses prove a registry of subscribers. The other meanings rest on names or on bare values.</summary>
+    private static StateTier GetTier(string meaning) => meaning == Subscribers ? StateTier.A : StateTier.B;
 
     private bool MayHandOver(StateMember member) =>
         member.Container is { Key: { } key, Element: var element }
@@ -42,7 +47,7 @@ internal sealed partial class StateDefinition
         var later = uses.Where(u => leaving.Count > 0 && !leaving.Exists(l => l.Scope == u.Scope) && !u.IsInShutdown).ToList();
         if (IsWaiter(member.Container!.Element))
         {
-            return later.Exists(u => u.IsLookup || TakesValue(u)) ? "the waiting subscribers" : null;
+            return later.Exists(u => u.IsLookup || TakesValue(u)) ? Subscribers : null;
         }
 
         return

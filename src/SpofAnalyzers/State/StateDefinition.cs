@@ -20,7 +20,7 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
     private readonly bool _isListedOwner = IsListed(owner, index.Context.Options.StateTypesCritical);
 
     /// <summary>Conditions 2, 4 and 5 as far as the types decide them.</summary>
-    public bool MayBeCritical(StateMember member) => HoldsData(member) || MayHandOver(member);
+    public bool MayBeCritical(StateMember member) => HoldsData(member) || MayHandOver(member) || MayBeRegistry(member);
 
     private bool HoldsData(StateMember member)
     {
@@ -61,7 +61,18 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
             uses.AddRange(StateUses.In(body, member, Flow(body).Flow));
         }
 
+        var data = FindData(member, uses);
+        return data is { Tier: StateTier.A } ? data : FindRegistry(member, uses) ?? data;
+    }
+
+    private StateFact? FindData(StateMember member, List<StateUse> uses)
+    {
         var holdsData = HoldsData(member);
+        if (!holdsData && !MayHandOver(member))
+        {
+            return null;
+        }
+
         var meaning = holdsData ? MeaningOf(member) : HandedOver(member, uses);
         if ((!holdsData && meaning is null) || IsMemo(member, uses))
         {
@@ -136,7 +147,7 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         {
             Member = member.Symbol,
             Shape = shape,
-            Tier = meaning is null ? TierOf(member, shape, runtime, uses, removals) : StateTier.B,
+            Tier = meaning is null ? TierOf(member, shape, runtime, uses, removals) : GetTier(meaning),
             IsOriginal =
                 shape != StateShape.Scalar && !MayBeCopy(member, runtime) && !IsRingBuffer(runtime.Select(i => i.Use), removals),
             Description = member.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat),

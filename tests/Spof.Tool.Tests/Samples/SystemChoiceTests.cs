@@ -335,7 +335,7 @@ public sealed class SystemChoiceTests : IDisposable
             }
             """
         );
-        Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF3006").Level);
+        Assert.Equal(level, (await Scanned.FolderAsync(_folder.Root)).Findings.Single(f => f.RuleId == "SPOF3015").Level);
     }
 
     [Theory]

@@ -30,25 +30,30 @@ internal static class ShapeTable
             "charged later from a table"
         ),
         new("05-infinite-timeout", "client that waits for ever", ["SPOF3007"], "time limits in the pipeline"),
-        new("06-npgsql-one-host", "PostgreSQL data source of one host", ["SPOF2001"], "host list with target session attributes"),
+        new(
+            "06-npgsql-one-host",
+            "PostgreSQL data source of one host",
+            ["SPOF1001", "SPOF2001"],
+            "host list with target session attributes"
+        ),
         new(
             "07-sqlclient-one-server",
             "SQL Server connection of one server",
-            ["SPOF2001"],
+            ["SPOF1001", "SPOF2001"],
             "listener with multi-subnet failover"
         ),
         new("08-ef-without-retry", "EF Core context that does not retry", ["SPOF2003"], "retry on failure"),
         new(
             "09-redis-one-endpoint",
             "Redis of one endpoint that must answer at the start",
-            ["SPOF2008", "SPOF2009"],
+            ["SPOF1001", "SPOF2008", "SPOF2009"],
             "three endpoints, connects later"
         ),
-        new("10-mongo-one-host", "MongoDB client of one host", ["SPOF2007"], "replica set"),
+        new("10-mongo-one-host", "MongoDB client of one host", ["SPOF1001", "SPOF2007"], "replica set"),
         new(
             "11-rabbitmq-one-host",
             "RabbitMQ on one host without recovery",
-            ["SPOF2013", "SPOF2014"],
+            ["SPOF1001", "SPOF2013", "SPOF2014"],
             "endpoint list, recovery on"
         ),
         new(

@@ -63,15 +63,27 @@ public sealed partial class FactContextsTests
     [InlineData("build_property.OutputType = WinExe")]
     [InlineData("build_property.UseMaui = true")]
     [InlineData("spof.application_kind = client")]
-    [InlineData("build_property.IsTestProject = true")]
-    public void Clients_and_tests_have_no_context(string option) => Assert.Null(Of([option]));
+    public void A_client_app_is_known_by_its_build_properties(string option) =>
+        Assert.Equal(ApplicationKind.Client, Of([option])!.Options.ApplicationKind);
+
+    [Fact]
+    public void A_client_app_is_known_by_its_framework() =>
+        Assert.Equal(
+            ApplicationKind.Client,
+            Of(
+                [],
+                references: [.. ReferenceBag.All, Fake("Microsoft.AspNetCore.Components.WebAssembly")]
+            )!.Options.ApplicationKind
+        );
+
+    [Fact]
+    public void A_test_project_has_no_context() => Assert.Null(Of(["build_property.IsTestProject = true"]));
 
     [Theory]
     [InlineData("xunit.v3.core")]
     [InlineData("nunit.framework")]
     [InlineData("BenchmarkDotNet")]
-    [InlineData("Microsoft.AspNetCore.Components.WebAssembly")]
-    public void Their_frameworks_are_known_by_reference(string assembly) =>
+    public void Test_frameworks_are_known_by_reference(string assembly) =>
         Assert.Null(Of([], references: [.. ReferenceBag.All, Fake(assembly)]));
 
     [Theory]

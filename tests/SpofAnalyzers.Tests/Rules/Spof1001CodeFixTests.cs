@@ -131,7 +131,7 @@ public sealed class Spof1001CodeFixTests
                 """;
         return MoveAsync(
             Connection("[|" + Text + "|]"),
-            Connection("configuration[\"ConnectionStrings:Pg\"] ?? " + Text),
+            Connection("configuration.GetConnectionString(\"Pg\") ?? " + Text),
             "{}",
             "{}"
         );
@@ -207,8 +207,9 @@ public sealed class Spof1001CodeFixTests
             literal.GetLocation(),
             properties: System.Collections.Immutable.ImmutableDictionary<string, string?>.Empty.Add("host", "orders.shop.com")
         );
-        var (_, read, title) = Assert.NotNull(moves.Next(reported, literal, compilation.GetSemanticModel(tree)));
-        Assert.Equal(AddressMoves.Default, title);
+        var move = moves.Next(reported, literal, compilation.GetSemanticModel(tree))!;
+        var read = move.Reads[literal];
+        Assert.Equal(AddressMoves.Default, move.Title);
         Assert.Equal($"configuration[\"Endpoints:{name}\"] ?? \"https://orders.shop.com\"", read.ToString());
         Assert.Equal(settings, moves.Settings!.ToString());
     }
@@ -218,7 +219,7 @@ public sealed class Spof1001CodeFixTests
         "public class Orders { public Task<string> Get(HttpClient http) => http.GetStringAsync([|\"https://orders.shop.com\"|]); }"
     )]
     [InlineData(
-        "public class Orders { public Task<string> Get(HttpClient http, IConfiguration configuration) { const string Url = [|\"https://orders.shop.com\"|]; return http.GetStringAsync(Url); } }"
+        "public class Orders { public Task<string> Get(HttpClient http) { const string Url = [|\"https://orders.shop.com\"|]; return http.GetStringAsync(Url); } }"
     )]
     [InlineData(
         "public class Orders { public Task<string> Get(HttpClient http, IConfiguration configuration) => http.GetStringAsync([|$\"https://orders.shop.com/{configuration[\"Path\"]}\"|]); }"
@@ -237,4 +238,33 @@ public sealed class Spof1001CodeFixTests
         {
             CodeFixTestBehaviors = CodeFixTestBehaviors.SkipLocalDiagnosticCheck,
         }.VerifyAsync(program, program);
+
+    [Fact]
+    public Task A_private_constant_is_replaced_by_reads_of_the_configuration() =>
+        MoveAsync(
+            """
+            public class Orders
+            {
+                private const string Url = [|"https://orders.shop.com"|];
+                public Task<string> Get(HttpClient http, IConfiguration configuration) => http.GetStringAsync(Url);
+            }
+            """,
+            """
+            public class Orders
+            {
+                public Task<string> Get(HttpClient http, IConfiguration configuration) => http.GetStringAsync(configuration["Endpoints:Orders"]);
+            }
+            """,
+            "{}",
+            "{\n  \"Endpoints\": {\n    \"Orders\": \"https://orders.shop.com\"\n  }\n}"
+        );
+
+    [Fact]
+    public Task A_connection_string_without_a_password_moves_into_the_file() =>
+        MoveAsync(
+            "public class Orders { public object Open(IConfiguration c) => new Npgsql.NpgsqlConnection([|\"Host=pg;Username=shop\"|]); }",
+            "public class Orders { public object Open(IConfiguration c) => new Npgsql.NpgsqlConnection(c.GetConnectionString(\"Pg\")); }",
+            "{}",
+            "{\n  \"ConnectionStrings\": {\n    \"Pg\": \"Host=pg;Username=shop\"\n  }\n}"
+        );
 }

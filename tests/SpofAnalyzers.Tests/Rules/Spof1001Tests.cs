@@ -233,7 +233,6 @@ public sealed class Spof1001Tests
     [InlineData("https+http://orders")]
     [InlineData("http://orders.default.svc")]
     [InlineData("http://orders.service.consul")]
-    [InlineData("http://orders.internal")]
     [InlineData("http://10.0.0.7")]
     [InlineData("http://8.8.8.8")]
     [InlineData("https://o1.ingest.sentry.io/api")]

@@ -239,9 +239,9 @@ public sealed class Spof2003Tests
     [Theory]
     [InlineData(
         "[|UseSqlServer|](text)",
-        "UseSqlServer(text, sqlServerOptionsAction: sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))"
+        "UseSqlServer(text, sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))"
     )]
-    [InlineData("[|UseNpgsql|](text)", "UseNpgsql(text, npgsqlOptionsAction: npgsql => npgsql.EnableRetryOnFailure())")]
+    [InlineData("[|UseNpgsql|](text)", "UseNpgsql(text, npgsql => npgsql.EnableRetryOnFailure())")]
     [InlineData(
         "[|UseSqlServer|](text, s => s.CommandTimeout(30))",
         "UseSqlServer(text, s => s.CommandTimeout(30).EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))"
@@ -266,7 +266,7 @@ public sealed class Spof2003Tests
     public Task The_fix_for_MySql() =>
         new FixTest<DefaultRulesAnalyzer, Spof2003CodeFix>("SPOF2003") { Libraries = Pomelo }.VerifyAsync(
             Context("[|UseMySql|](text!, ServerVersion.Parse(\"8.0\"))"),
-            Context("UseMySql(text!, ServerVersion.Parse(\"8.0\"), mySqlOptionsAction: mySql => mySql.EnableRetryOnFailure())")
+            Context("UseMySql(text!, ServerVersion.Parse(\"8.0\"), mySql => mySql.EnableRetryOnFailure())")
         );
 
     /// <summary>The strategy refuses the transactions: one place at a time, with a warning, and never everywhere at once.</summary>
@@ -283,9 +283,52 @@ public sealed class Spof2003Tests
         return guarded.VerifyAsync(
             Context("[|UseSqlServer|](text)", Transaction),
             Context(
-                "UseSqlServer(text, sqlServerOptionsAction: sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))",
+                "UseSqlServer(text, sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))",
                 Transaction
             )
         );
     }
+
+    [Theory]
+    [InlineData("[|UseNpgsql|](\"Host=a,b\")")]
+    [InlineData("[|UseNpgsql|](\"Host=a,b\", npgsql => npgsql.EnableRetryOnFailure())")]
+    public Task A_host_list_gets_a_strategy_that_retries_connections(string before) =>
+        new FixTest<DefaultRulesAnalyzer, Spof2003CodeFix>("SPOF2003").VerifyAsync(
+            Context(before),
+            Context(
+                "UseNpgsql(\"Host=a,b\", npgsql => npgsql.ExecutionStrategy(dependencies => new FailoverExecutionStrategy(dependencies)))",
+                """
+
+                /// <summary>Also retries while no host is the primary, which Npgsql does not treat as a transient error.</summary>
+                file sealed class FailoverExecutionStrategy : Npgsql.EntityFrameworkCore.PostgreSQL.NpgsqlRetryingExecutionStrategy
+                {
+                    public FailoverExecutionStrategy(Microsoft.EntityFrameworkCore.Storage.ExecutionStrategyDependencies dependencies)
+                        : base(dependencies) { }
+
+                    protected override bool ShouldRetryOn(Exception exception) =>
+                        base.ShouldRetryOn(exception) || (exception is Npgsql.NpgsqlException && !(exception is Npgsql.PostgresException));
+                }
+
+                """
+            )
+        );
+
+    [Theory]
+    [InlineData(false, "OrdersDb")]
+    [InlineData(true, "DbContext")]
+    public Task A_retry_that_another_statement_sets_counts_for_the_same_context(bool isReported, string context) =>
+        Rule()
+            .VerifyAsync(
+                isReported,
+                Context(
+                    "[|UseNpgsql|](text)",
+                    $$"""
+                    static class Setup
+                    {
+                        public static void AddRetries(IServiceCollection services) =>
+                            services.ConfigureDbContext<{{context}}>(o => o.UseNpgsql(npgsql => npgsql.EnableRetryOnFailure()));
+                    }
+                    """
+                )
+            );
 }

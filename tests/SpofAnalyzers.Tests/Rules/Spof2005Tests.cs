@@ -100,7 +100,7 @@ public sealed class Spof2005Tests
                 )
         );
         var message = found.GetMessage(System.Globalization.CultureInfo.InvariantCulture);
-        Assert.Equal(DiagnosticSeverity.Info, found.Severity);
+        Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.Contains("'orders.db'", message, StringComparison.Ordinal);
         Assert.DoesNotContain("anna", message, StringComparison.Ordinal);
         Assert.DoesNotContain("hunter2", message, StringComparison.Ordinal);

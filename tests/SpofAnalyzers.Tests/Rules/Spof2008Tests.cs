@@ -118,22 +118,13 @@ public sealed class Spof2008Tests
                 )
             );
 
-    [Theory]
-    [InlineData(
-        "services.AddStackExchangeRedisCache(o => o.ConnectionMultiplexerFactory = () => Task.FromResult<IConnectionMultiplexer>(redis));",
-        DiagnosticSeverity.Warning
-    )]
-    [InlineData(
-        "services.AddStackExchangeRedisCache(o => o.ConnectionMultiplexerFactory = () => Task.FromResult<IConnectionMultiplexer>(redis)); redis.GetDatabase();",
-        DiagnosticSeverity.Info
-    )]
-    [InlineData("redis.GetSubscriber();", DiagnosticSeverity.Info)]
-    public async Task A_cache_must_not_stop_the_service(string use, DiagnosticSeverity severity)
+    [Fact]
+    public async Task A_start_that_fails_without_Redis_is_a_warning_without_the_password()
     {
         var found = Assert.Single(
-            await Rule().RunAsync(Program("var redis = ConnectionMultiplexer.Connect(\"redis:6379,password=hunter2\"); " + use))
+            await Rule().RunAsync(Program("ConnectionMultiplexer.Connect(\"redis:6379,password=hunter2\");"))
         );
-        Assert.Equal(severity, found.Severity);
+        Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
         Assert.DoesNotContain("hunter2", found.ToString(), StringComparison.Ordinal);
     }
 
@@ -153,7 +144,10 @@ public sealed class Spof2008Tests
         "[|Connect|](new ConfigurationOptions { EndPoints = { \"redis:6379\" }, AbortOnConnectFail = true })",
         "[|Connect|](new ConfigurationOptions { EndPoints = { \"redis:6379\" }, AbortOnConnectFail = true })"
     )]
-    [InlineData("[|Connect|](\"redis:\" + \"6379\")", "[|Connect|](\"redis:\" + \"6379\")")]
+    [InlineData(
+        "[|Connect|](\"redis:\" + \"6379\")",
+        "Connect(\"redis:\" + \"6379\", options => options.AbortOnConnectFail = false)"
+    )]
     public Task The_fix_connects_later(string before, string after) =>
         FixAsync($"var redis = ConnectionMultiplexer.{before};", $"var redis = ConnectionMultiplexer.{after};");
 
@@ -166,4 +160,25 @@ public sealed class Spof2008Tests
 
     private static Task FixAsync(string before, string after) =>
         new FixTest<DefaultRulesAnalyzer, Spof2008CodeFix>("SPOF2008").VerifyAsync(Program(before), Program(after));
+
+    [Theory]
+    [InlineData(true, "localhost:6379")]
+    [InlineData(false, "localhost:6379,abortConnect=false")]
+    public async Task The_options_of_a_local_setting_count(bool isWarning, string value)
+    {
+        var found = await Rule(("appsettings.json", $$"""{ "ConnectionStrings": { "Redis": "{{value}}" } }"""))
+            .RunAsync(Program("ConnectionMultiplexer.Connect(builder.Configuration.GetConnectionString(\"Redis\")!);"));
+        Assert.Equal(isWarning, found.Any(diagnostic => diagnostic.Severity == DiagnosticSeverity.Warning));
+    }
+
+    [Fact]
+    public Task The_fix_edits_the_setting_that_the_code_reads()
+    {
+        const string Code = "ConnectionMultiplexer.[|Connect|](builder.Configuration.GetConnectionString(\"Redis\")!);";
+        const string Settings = """{ "ConnectionStrings": { /* shared */ "Redis": "redis:6379" } }""";
+        return new FixTest<DefaultRulesAnalyzer, Spof2008CodeFix>("SPOF2008")
+        {
+            Files = [("appsettings.Production.json", Settings, Settings.Replace("6379", "6379,abortConnect=false"))],
+        }.VerifyAsync(Program(Code), Program(Code.Replace("[|Connect|]", "Connect")));
+    }
 }

@@ -77,8 +77,8 @@ public sealed class Spof2015Tests
     )]
     [InlineData(
         "await channel.[|QueueDeclareAsync|](\"orders\", false, false, false);",
-        "await channel.[|QueueDeclareAsync|](\"orders\", false, false, false);"
+        "await channel.QueueDeclareAsync(\"orders\", true, false, false, arguments: new Dictionary<string, object?> { [\"x-queue-type\"] = \"quorum\" });"
     )]
-    public Task The_fix_makes_a_durable_queue_a_quorum_queue(string before, string after) =>
+    public Task The_fix_declares_a_durable_quorum_queue(string before, string after) =>
         new FixTest<DefaultRulesAnalyzer, Spof2015CodeFix>("SPOF2015").VerifyAsync(Program(before), Program(after));
 }

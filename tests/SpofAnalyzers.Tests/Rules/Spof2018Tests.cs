@@ -1,3 +1,4 @@
+using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -27,4 +28,66 @@ public sealed class Spof2018Tests
             }
             """
         );
+
+    [Fact]
+    public Task The_fix_guards_the_read_and_the_write() =>
+        FixAsync(
+            """
+                    var name = await cache.[|GetStringAsync|](id);
+                    if (name is not null) { return name; }
+                    name = await register.FindAsync(id);
+                    await cache.SetStringAsync(id, name);
+            """,
+            """
+                    string name = default;
+                    try
+                    {
+                        name = await cache.GetStringAsync(id);
+                    }
+                    catch (Exception exception) when (exception is not OperationCanceledException)
+                    {
+                        // The cache is unavailable, so this is a miss.
+                    }
+                    if (name is not null) { return name; }
+                    name = await register.FindAsync(id);
+                    try
+                    {
+                        await cache.SetStringAsync(id, name);
+                    }
+                    catch (Exception exception) when (exception is not OperationCanceledException)
+                    {
+                        // The value is cached by a later request.
+                    }
+            """
+        );
+
+    [Fact]
+    public Task No_fix_is_offered_if_the_guard_would_also_hide_a_failure_of_the_source()
+    {
+        const string Body = """
+                    var name = await cache.[|GetStringAsync|](id) ?? await register.FindAsync(id);
+                    await cache.SetStringAsync(id, name);
+            """;
+        return FixAsync(Body, Body);
+    }
+
+    private static Task FixAsync(string before, string after)
+    {
+        return new FixTest<DefaultRulesAnalyzer, Spof2018CodeFix>("SPOF2018").VerifyAsync(Program(before), Program(after));
+
+        static string Program(string body) =>
+            $$"""
+                using Microsoft.Extensions.Caching.Distributed;
+                var builder = WebApplication.CreateBuilder(args);
+                interface IRegister { Task<string> FindAsync(string id); }
+                class Ships
+                {
+                    public async Task<string> Name(string id, IDistributedCache cache, IRegister register)
+                    {
+                {{body}}
+                        return name;
+                    }
+                }
+                """;
+    }
 }

@@ -345,7 +345,7 @@ public sealed class Spof3001Tests
         );
 
     [Fact]
-    public async Task A_public_host_that_nobody_knows_is_information()
+    public async Task A_public_host_that_no_table_lists_is_a_warning_too()
     {
         var found = await Rule.RunAsync(
             Program(
@@ -355,7 +355,7 @@ public sealed class Spof3001Tests
             ),
             Gateway
         );
-        Assert.Equal(DiagnosticSeverity.Info, Assert.Single(found).Severity);
+        Assert.Equal(DiagnosticSeverity.Warning, Assert.Single(found).Severity);
     }
 
     [Fact]

@@ -128,16 +128,4 @@ public sealed class Spof3006Tests
             Program($"static readonly HttpClient Client = {before};"),
             Program($"static readonly HttpClient Client = {after};")
         );
-
-    [Theory]
-    [InlineData("Microsoft.Extensions.Diagnostics.HealthChecks.IHealthCheck", Microsoft.CodeAnalysis.DiagnosticSeverity.Info)]
-    [InlineData("IDisposable", Microsoft.CodeAnalysis.DiagnosticSeverity.Warning)]
-    public async Task The_client_of_a_health_check_is_a_note(string contract, Microsoft.CodeAnalysis.DiagnosticSeverity severity)
-    {
-        var test = new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3006" };
-        var found = await test.RunAsync(
-            Program($"interface IAsk : {contract} {{ static readonly HttpClient Client = new HttpClient(); }}")
-        );
-        Assert.Equal(severity, Assert.Single(found).Severity);
-    }
 }

@@ -1,3 +1,4 @@
+using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
@@ -9,7 +10,7 @@ public sealed class Spof3015Tests
     [InlineData(true, "\"http://berths\"", "", "return await http.GetStringAsync(\"free\");")]
     [InlineData(true, "\"http://berths.port.svc.cluster.local\"", "", "return await http.GetStringAsync(\"free\");")]
     [InlineData(true, "builder.Configuration[\"Berths\"]!", "", "return await http.GetStringAsync(\"free\");")]
-    [InlineData(false, "builder.Configuration[\"Unset\"]!", "", "return await http.GetStringAsync(\"free\");")]
+    [InlineData(true, "builder.Configuration[\"Unset\"]!", "", "return await http.GetStringAsync(\"free\");")]
     [InlineData(false, "\"https://api.stripe.com\"", "", "return await http.GetStringAsync(\"free\");")]
     [InlineData(false, "\"http://berths\"", ".AddStandardResilienceHandler()", "return await http.GetStringAsync(\"free\");")]
     [InlineData(
@@ -51,4 +52,51 @@ public sealed class Spof3015Tests
             class Berths(HttpClient http) { public async Task<string> Free() { {{call}} } }
             """
         );
+
+    [Theory]
+    [InlineData(true, "")]
+    [InlineData(false, ", deadline: DateTime.UtcNow.AddSeconds(2)")]
+    public Task A_generated_gRPC_client_without_a_deadline_is_reported(bool isReported, string deadline) =>
+        new RuleTest
+        {
+            Analyzer = new FactRulesAnalyzer(),
+            Rule = "SPOF3015",
+            LacksLibrary = true,
+        }.VerifyAsync(
+            isReported,
+            $$"""
+            var builder = WebApplication.CreateBuilder(args);
+            builder.Services.[|AddGrpcClient<Berths.BerthsClient>|](o => o.Address = new Uri("http://berths"));
+            builder.Build().MapGet("/", async (Berths.BerthsClient berths) => await berths.FindAsync(new Query(){{deadline}}));
+            """
+        );
+
+    [Fact]
+    public Task Both_clients_of_a_conditional_are_reported() =>
+        new RuleTest { Analyzer = new FactRulesAnalyzer(), Rule = "SPOF3015" }.VerifyAsync(
+            """
+            var builder = WebApplication.CreateBuilder(args);
+            builder.Services.[|AddHttpClient|]("east", c => c.BaseAddress = new Uri("http://east"));
+            builder.Services.[|AddHttpClient|]("west", c => c.BaseAddress = new Uri("http://west"));
+            builder.Build().MapGet("/", (bool isEast, IHttpClientFactory clients) =>
+                (isEast ? clients.CreateClient("east") : clients.CreateClient("west")).GetStringAsync("free"));
+            """
+        );
+
+    [Fact]
+    public Task The_fix_adds_the_standard_handler()
+    {
+        return new FixTest<FactRulesAnalyzer, Spof3001CodeFix>("SPOF3015").VerifyAsync(
+            Program("[|AddHttpClient<Berths>|]", ""),
+            Program("AddHttpClient<Berths>", ".AddStandardResilienceHandler()")
+        );
+
+        static string Program(string method, string handler) =>
+            $$"""
+                var builder = WebApplication.CreateBuilder(args);
+                builder.Services.{{method}}(c => c.BaseAddress = new Uri("http://berths")){{handler}};
+                builder.Build().MapGet("/", (Berths berths) => berths.Free());
+                class Berths { readonly HttpClient _http; public Berths(HttpClient http) => _http = http; public Task<string> Free() => _http.GetStringAsync("free"); }
+                """;
+    }
 }

@@ -31,6 +31,16 @@ public sealed class Spof3016Tests
         "Singleton",
         "Lazy<Task<IConnection>> _line = new(Dial); void Reset() => _line = new(Dial); static Task<IConnection> Dial() => new ConnectionFactory().CreateConnectionAsync();"
     )]
+    [InlineData(
+        true,
+        "Singleton",
+        "Lazy<Task<IConnection>>? [|_line|]; Task<IConnection> Get() => (_line ??= new(() => new ConnectionFactory().CreateConnectionAsync())).Value;"
+    )]
+    [InlineData(
+        false,
+        "Singleton",
+        "Lazy<Task<IConnection>>? _line; void Reset() => _line = null; Task<IConnection> Get() => (_line ??= new(() => new ConnectionFactory().CreateConnectionAsync())).Value;"
+    )]
     [InlineData(false, "Singleton", "readonly Lazy<HttpClient> _http = new(() => new HttpClient());")]
     public Task A_lazy_call_that_lives_with_the_process_is_reported(bool isReported, string lifetime, string members) =>
         new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3016" }.VerifyAsync(

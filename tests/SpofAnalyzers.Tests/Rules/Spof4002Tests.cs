@@ -75,7 +75,7 @@ public sealed class Spof4002Tests
         "_jobs.[|Enqueue|](job)",
         "return _jobs.TryDequeue(out var job) ? job : null;"
     )]
-    public async Task Work_that_a_hosted_service_takes_out_of_memory_is_worth_a_look(
+    public async Task Work_that_a_hosted_service_takes_out_of_memory_is_a_warning(
         string item,
         string field,
         string put,
@@ -84,17 +84,16 @@ public sealed class Spof4002Tests
     {
         await Test.VerifyAsync(Program(item, field, put, take), Worker);
         Assert.All(await Test.RunAsync(Program(item, field, put, take), Worker), d =>
-            Assert.Equal(DiagnosticSeverity.Info, d.Severity)
+            Assert.Equal(DiagnosticSeverity.Warning, d.Severity)
         );
     }
 
     [Theory]
-    [InlineData("Order")]
-    [InlineData("PaymentRequest")]
-    [InlineData("EmailMessage")]
-    [InlineData("WebhookCall")]
-    [InlineData("AuditEntry")]
-    public async Task Work_that_somebody_counts_on_is_warned_of(string item)
+    [InlineData("Order", DiagnosticSeverity.Warning)]
+    [InlineData("Login", DiagnosticSeverity.Warning)]
+    [InlineData("LogEntry", DiagnosticSeverity.Info)]
+    [InlineData("RequestMetrics", DiagnosticSeverity.Info)]
+    public async Task The_loss_of_telemetry_is_only_information(string item, DiagnosticSeverity severity)
     {
         var found = Assert.Single(
             await Test.RunAsync(
@@ -107,7 +106,7 @@ public sealed class Spof4002Tests
                 Worker
             )
         );
-        Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
+        Assert.Equal(severity, found.Severity);
         Assert.Equal(
             $"'JobQueue._jobs' queues {item} in memory. Accepted work is lost when the process stops. Write it to an outbox table or a broker first.",
             found.GetMessage()

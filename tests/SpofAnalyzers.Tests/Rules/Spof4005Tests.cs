@@ -100,8 +100,7 @@ public sealed class Spof4005Tests
     public async Task Circuits_are_told_another_thing_than_hubs()
     {
         var found = await Test.RunAsync(Program("builder.Services.AddSignalR(); builder.Services.AddServerSideBlazor();"), Hub);
-        Assert.Equal(2, found.Length);
-        Assert.All(found, d => Assert.Equal(DiagnosticSeverity.Info, d.Severity));
+        Assert.Equal([DiagnosticSeverity.Warning, DiagnosticSeverity.Info], found.Select(d => d.Severity));
         Assert.Contains("has no backplane", found[0].GetMessage());
         Assert.Contains("sticky sessions", found[1].GetMessage());
     }

@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Tests.Rules;
 
 public sealed class Spof4011Tests
 {
-    private static RuleTest Test => new() { Analyzer = new OptInRulesAnalyzer(), Rule = "SPOF4011" };
+    private static RuleTest Test => new() { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4011" };
 
     private static string Program(string body, string read = "app.UseStaticFiles();", string start = "", string members = "") =>
         $$"""
@@ -39,6 +39,8 @@ public sealed class Spof4011Tests
     [InlineData("await File.[|WriteAllTextAsync|](Path.Combine(AppContext.BaseDirectory, \"orders.json\"), \"{}\");")]
     [InlineData("File.[|WriteAllBytes|](environment.ContentRootPath + \"/invoices/\" + file.FileName, []);")]
     [InlineData("File.[|AppendAllText|]($\"{environment.ContentRootPath}/orders.csv\", file.FileName);")]
+    [InlineData("File.[|Create|](Path.Combine(environment.ContentRootPath, \"a\", \"b\", \"c\", file.FileName));")]
+    [InlineData("File.[|Create|](Path.Combine(environment.WebRootPath ?? \"public\", file.FileName));")]
     [InlineData("File.[|WriteAllText|](\"uploads/\" + file.FileName, \"\");")]
     [InlineData("File.[|WriteAllText|](Path.Combine(\"App_Data\", file.FileName), \"\");")]
     [InlineData("File.[|WriteAllText|](Path.Combine(Directory.GetCurrentDirectory(), \"orders\", file.FileName), \"\");")]
@@ -121,8 +123,4 @@ public sealed class Spof4011Tests
                 )
                 .GetMessage()
         );
-
-    [Fact]
-    public void The_rule_is_off_by_default() =>
-        Assert.DoesNotContain(new DefaultRulesAnalyzer().SupportedDiagnostics, d => d.Id == "SPOF4011");
 }

@@ -71,7 +71,7 @@ internal sealed class NameMatch
             return false;
         }
 
-        var type = TypeOf(on);
+        var type = HasGuessedType(on) ? null : TypeOf(on);
         if (
             receivers.Length > 1 && type is IErrorTypeSymbol { Name.Length: > 0 }
                 ? !receivers.Contains(type.Name)
@@ -132,6 +132,16 @@ internal sealed class NameMatch
 
         return type.AllInterfaces.Any(i => i is IErrorTypeSymbol || i.Name == name);
     }
+
+    /// <summary>
+    /// Returns true for a lambda parameter of a call that does not bind. Error recovery can take its type from any overload (seen with
+    /// Roslyn 5 and <c>AddDbContext</c>).
+    /// </summary>
+    private bool HasGuessedType(ExpressionSyntax value) =>
+        Symbols(value) is [IParameterSymbol { DeclaringSyntaxReferences: [var reference] }]
+        && reference.GetSyntax(_cancellationToken) is ParameterSyntax { Type: null } parameter
+        && parameter.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } outer
+        && _context.Model(outer.SyntaxTree).GetSymbolInfo(outer, _cancellationToken).Symbol is null;
 
     private IReadOnlyList<ISymbol> Symbols(ExpressionSyntax expression)
     {

@@ -119,15 +119,13 @@ internal sealed class ConfigurationView
     public bool HasKey(Func<string, bool> predicate) =>
         _folders.SelectMany(f => f).SelectMany(f => f.Settings.Keys).Any(predicate);
 
-    /// <summary>True when a file, of whatever environment, points the key at this machine: at something that developers run themselves.</summary>
-    public bool IsLocalAnywhere(string key) =>
+    /// <summary>Returns the values, in any environment, that point a key at this machine. Developers use them, and deployments replace them.</summary>
+    public IEnumerable<string> GetLocalValues(string key) =>
         _folders
             .SelectMany(f => f)
-            .Any(f =>
-                f.Settings.TryGetValue(ConfigurationKey.Normalize(key), out var setting)
-                && !string.IsNullOrWhiteSpace(setting.Value)
-                && !IsEvidence(setting.Value, isOverlay: false)
-            );
+            .Select(f => f.Settings.TryGetValue(ConfigurationKey.Normalize(key), out var setting) ? setting.Value : null)
+            .OfType<string>()
+            .Where(value => !string.IsNullOrWhiteSpace(value) && !IsEvidence(value, isOverlay: false));
 
     /// <summary>The value in one environment: the app's own files win over <c>appsettings</c>, an overlay over its base.</summary>
     private static ConfigurationValue? Effective(IReadOnlyList<File> folder, string? environment, string key)

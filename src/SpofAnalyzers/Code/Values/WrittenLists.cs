@@ -19,6 +19,9 @@ internal static class WrittenLists
             _ when value.Syntax.IsKind(SyntaxKind.CollectionExpression) => value.ChildOperations.Select(e =>
                 e.Syntax.IsKind(SyntaxKind.SpreadElement) ? e.ChildOperations.First() : e
             ),
+
+            // Since C# 13, the compiler collects the arguments of a params parameter in a span.
+            { IsImplicit: true, Type.Name: "ReadOnlySpan" } => value.ChildOperations,
             _ => null,
         };
 

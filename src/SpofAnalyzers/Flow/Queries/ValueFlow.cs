@@ -50,6 +50,8 @@ internal static class ValueFlow
                 .OfType<IObjectCreationOperation>()
                 .Take(1),
             ILocalReferenceOperation local => LocalWrites.GetAll(local),
+            IPropertyReferenceOperation { Property: { Name: "Value", ContainingType.Name: "Lazy" }, Instance: { } lazy } =>
+                GetLazyResults(lazy, context, cancellationToken),
             IMemberReferenceOperation { Member: IFieldSymbol or IPropertySymbol } reference => MemberWrites
                 .WritesInCompilation(context)
                 .GetValues(reference.Member.OriginalDefinition, cancellationToken),
@@ -146,6 +148,19 @@ internal static class ValueFlow
         return search.IsCutShort ? null : parts;
     }
 
+    private static IEnumerable<IOperation> GetLazyResults(
+        IOperation lazy,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        GetSources(lazy, context, cancellationToken)
+            .OfType<IObjectCreationOperation>()
+            .Select(creation => creation.Arguments.Argument("valueFactory"))
+            .OfType<IOperation>()
+            .Select(factory => SourceBodies.BodiesInCompilation(context).OfDelegate(factory, cancellationToken))
+            .OfType<IOperation>()
+            .SelectMany(SourceBodies.Returned);
+
     private static IEnumerable<IOperation> GetPathOperands(
         IOperation path,
         FactContext context,
@@ -157,7 +172,8 @@ internal static class ValueFlow
             IInvocationOperation
             {
                 TargetMethod: { Name: "Combine" or "Join" or "GetFullPath", ContainingType.Name: "Path" }
-            } join => join.Arguments.SelectMany(a => WrittenLists.Elements(a.Value) ?? [a.Value]),
+            } join => join.Arguments.SelectMany(a => WrittenLists.Elements(a.Value.Core()) ?? [a.Value]),
+            ICoalesceOperation choice => [choice.Value],
             IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } sum => [sum.LeftOperand, sum.RightOperand],
             IInterpolatedStringOperation text => text.Parts.Select(p => p.ChildOperations.First()),
             _ => GetOnlySource(path, context, cancellationToken) is { } source ? [source] : [],

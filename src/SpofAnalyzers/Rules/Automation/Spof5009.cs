@@ -9,7 +9,7 @@ internal sealed class Spof5009() : TypeRule(Rule)
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF5009",
-        DiagnosticSeverity.Info,
+        DiagnosticSeverity.Warning,
         "Failed remote call in a background service stops the host",
         "The loop in '{0}' does not catch failures of '{1}'. An outage of that server stops the host in every replica. Catch the exception inside the loop and retry.",
         "Since .NET 6, an unhandled exception in a background service stops the host."

@@ -21,7 +21,7 @@ internal static class CatalogueJudge
         foreach (
             var finding in RuleCatalogue
                 .All.OfType<FactRule>()
-                .Where(r => IsOn(r, context))
+                .Where(r => IsOn(r, context) && r.AppliesTo(context))
                 .SelectMany(r => r.JudgeFacts(facts, context))
         )
         {

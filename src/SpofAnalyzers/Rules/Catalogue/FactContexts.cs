@@ -10,7 +10,7 @@ internal static class FactContexts
     /// <summary>All rules of one compilation share what is resolved once; a compilation is always asked about with the same options.</summary>
     private static readonly ConditionalWeakTable<Compilation, StrongBox<FactContext?>> Shared = new();
 
-    /// <summary>Null for projects that no rule looks at (tests, benchmarks, client apps).</summary>
+    /// <summary>Null for projects that no rule looks at (tests and benchmarks).</summary>
     public static FactContext? ContextOfCompilation(Compilation compilation, AnalyzerOptions options) =>
         Shared.GetValue(compilation, c => new StrongBox<FactContext?>(Create(c, options))).Value;
 
@@ -23,11 +23,6 @@ internal static class FactContexts
         }
 
         var kind = ProjectShape.Kind(compilation, reader);
-        if (kind == ApplicationKind.Client)
-        {
-            return null;
-        }
-
         var catalogues = Catalogue.In(Files(options));
         var models = LibraryModels.BuiltIn.With(catalogues.SelectMany(c => c.Libraries));
         var isLayer = kind == ApplicationKind.Library && ProjectShape.IsLayer(compilation, reader, models);

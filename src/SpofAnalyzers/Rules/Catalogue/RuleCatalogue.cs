@@ -48,9 +48,7 @@ internal static class RuleCatalogue
         new Spof3009(),
         new Spof3010(),
         new Spof3011(),
-        new Spof3012(),
         new Spof3013(),
-        new Spof3014(),
         new Spof3015(),
         new Spof3016(),
         // SPOF4xxx in-process state

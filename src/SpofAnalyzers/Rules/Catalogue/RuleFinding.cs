@@ -41,6 +41,9 @@ internal sealed record RuleFinding(
     /// <summary>The finding with one thing more that is known about it.</summary>
     public RuleFinding With(string property, string? value) => this with { Properties = Properties.SetItem(property, value) };
 
+    /// <summary>Returns the finding as information, which a default build does not show.</summary>
+    public RuleFinding AsInfo() => this with { Severity = DiagnosticSeverity.Info };
+
     /// <summary>The finding with the other places that show it.</summary>
     public RuleFinding AlsoAt(params Location[] places) => this with { AdditionalLocations = places.ToImmutableArray() };
 

@@ -10,7 +10,7 @@ internal static class HardCodedAddress
     /// addresses, for lists, and for code that runs in development only.
     /// </summary>
     public static ParsedEndpoint? EndpointOfSink(EndpointSink sink, FactContext context) =>
-        context.Options.ApplicationKind == ApplicationKind.Server
+        context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client
         && !sink.IsDevelopmentOnly
         && !sink.IsDefault
         && sink.Address is { Source: AddressSource.Literal, Text: { } text }

@@ -21,6 +21,9 @@ internal sealed class Spof1001() : FactRule(Rule)
         "A hard-coded address cannot be switched to another instance, region or provider during an outage."
     );
 
+    public override bool AppliesTo(FactContext context) =>
+        context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client;
+
     public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) =>
         facts.Sinks.Select(s => JudgeSink(s, context)).OfType<RuleFinding>();
 
@@ -46,7 +49,8 @@ internal sealed class Spof1001() : FactRule(Rule)
         var verdict = HostClassifier.Classify(endpoint.Host, context.Options.Hosts, endpoint.Path);
         if (
             (sink.Server == Server.Tcp && verdict.Class == HostClass.PublicName && !HostOwner.IsShown(endpoint.Host, context))
-            || verdict.Class is not (HostClass.Own or HostClass.Saas or HostClass.CloudManaged or HostClass.PublicName)
+            || !IsFixedHost(verdict.Class, sink)
+            || HasAlternatives(sink)
             || verdict.Category == KnownHosts.Telemetry
             || KnownHosts.IsIdentifierAuthority(endpoint.Host)
             || HostSuffixes.Contain(context.Options.AllowedHosts, endpoint.Host)
@@ -75,6 +79,29 @@ internal sealed class Spof1001() : FactRule(Rule)
             properties
         );
     }
+
+    /// <summary>Returns true if the client fails over without a new build: to a partner, through a listener or to the next endpoint of a list.</summary>
+    private static bool HasAlternatives(EndpointSink sink)
+    {
+        var node = sink.Address.Location.SourceTree?.GetRoot().FindNode(sink.Address.Location.SourceSpan);
+        var item = node?.FirstAncestorOrSelf<BaseObjectCreationExpressionSyntax>();
+        var isListed =
+            item?.Parent
+            is InitializerExpressionSyntax { Expressions.Count: > 1 }
+                or { Parent: CollectionExpressionSyntax { Elements.Count: > 1 } };
+        return !sink.Server.IsWeb
+            && (isListed || EndpointParser.Parse(sink.Address.Text!, sink.Server.Text).Options.Any(SingleHost.SettlesFailover));
+    }
+
+    /// <summary>Service discovery or the platform resolves the short name of a web service. A connection string has no such indirection.</summary>
+    private static bool IsFixedHost(HostClass kind, EndpointSink sink) =>
+        kind switch
+        {
+            HostClass.Own or HostClass.Saas or HostClass.CloudManaged or HostClass.PublicName => true,
+            HostClass.Internal or HostClass.PrivateName => true,
+            HostClass.SingleLabel => !sink.Server.IsWeb && sink.Server != Server.Tcp,
+            _ => false,
+        };
 
     /// <summary>
     /// A third party has one address, which configuration cannot make safer. So has a public host that is called over HTTP, unless something shows that it

@@ -1,24 +1,15 @@
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Connections;
 using SpofAnalyzers.Facts;
+using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
 /// <summary>Base of the rules about a client that nothing protects. They differ in whom it calls.</summary>
 internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRule(descriptor)
 {
-    /// <summary>What sets a client up and protects no call.</summary>
-    private static readonly string[] Harmless =
-    [
-        "AddServiceDiscovery",
-        "UseServiceDiscovery",
-        "ConfigureHttpClient",
-        "SetHandlerLifetime",
-        "RemoveAllLoggers",
-        "AddDefaultLogger",
-        "AddHeaderPropagation",
-        "RedactLoggedHeaders",
-    ];
+    public override bool AppliesTo(FactContext context) =>
+        context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client;
 
     /// <summary>What no rule judges takes part in the system all the same, where its confidence counts.</summary>
     public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) =>
@@ -38,27 +29,35 @@ internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRu
         CancellationToken cancellationToken
     );
 
-    /// <summary>A finding whose message takes the client, the destination, the call, and what is not known.</summary>
+    /// <summary>A finding whose message takes the client, the destination, the consequence, what is not known, and the action.</summary>
     protected RuleFinding About(ClientFact client, CallSite call, string destination, string fix, FactContext context)
     {
         var consequence =
             call.Passes.Count > 0 ? $"The catch around {call.Method} misses {call.Failure.Name}" : "An outage fails the call";
-        return Finding(
+        var finding = Finding(
                 client.Location,
                 fix,
                 client.Name,
                 destination,
                 consequence,
-                IsOpen(client, context) ? " in this project" : ""
+                IsOpen(client, context) ? " in this project" : "",
+                DescribeAction(client)
             )
             .AlsoAt(client.Registration is { } registration ? [registration, call.Location] : [call.Location])
             .With("dependencyKind", client.IsGrpc ? "grpc" : "http")
             .With("clientName", client.Name)
-            .With("configKey", call.AddressWith(client).Key);
+            .With("configKey", call.AddressWith(client).Key)
+            .With("readsOnly", client.Calls.All(c => !c.IsUnsafe) ? "true" : "false");
+        return IsOpen(client, context) ? finding.AsInfo() : finding;
     }
 
+    private static string DescribeAction(ClientFact client) =>
+        client.IsGrpc
+            ? "Add a RetryPolicy to the channel's ServiceConfig"
+            : "Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience)";
+
     /// <summary>True where a program that is out of sight may protect the client.</summary>
-    protected static bool IsOpen(ClientFact client, FactContext context) => client.TakesDefaults && context.Options.IsLayer;
+    private static bool IsOpen(ClientFact client, FactContext context) => client.TakesDefaults && context.Options.IsLayer;
 
     private IEnumerable<RuleFinding> JudgeClients(
         IEnumerable<ClientFact> clients,
@@ -92,6 +91,6 @@ internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRu
                 || setup
                     .Body.DescendantNodesAndSelf(n => n is not ArgumentListSyntax)
                     .OfType<InvocationExpressionSyntax>()
-                    .Any(c => !Harmless.Contains(TreeNames.NameOf(c)))
+                    .Any(c => !ResilienceNames.IsNeutralSetup(TreeNames.NameOf(c)))
             );
 }

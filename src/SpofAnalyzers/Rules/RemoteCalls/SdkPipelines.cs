@@ -58,10 +58,13 @@ internal sealed class SdkPipelines
         foreach (var call in bodies.GetNodes().SelectMany(Callees.GetCalls))
         {
             _roots.UnionWith(
-                new[] { call.TargetMethod.ContainingType, call.Receiver()?.Core().Type }.Select(VendorUses.Root).OfType<string>()
+                new[] { call.TargetMethod.ContainingType, call.Receiver()?.Core().Type }.Select(GetRootNamespace).OfType<string>()
             );
         }
 
         _isCutShort |= bodies.IsCutShort;
     }
+
+    private static string? GetRootNamespace(ITypeSymbol? type) =>
+        type?.ContainingNamespace is { IsGlobalNamespace: false } inner ? inner.ToDisplayString().Split('.')[0] : null;
 }

@@ -15,7 +15,7 @@ internal sealed class Spof3001() : BareClientRule(Rule)
         "SPOF3001",
         DiagnosticSeverity.Warning,
         "Third-party API client has no resilience handler or fallback",
-        "'{0}' calls {1} without retries or a fallback{3}. {2}. Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience) and a fallback.",
+        "'{0}' calls {1} without retries or a fallback{3}. {2}. {4} and a fallback.",
         "You cannot add a replica to a third party. Without a resilience handler and a fallback, its outage becomes an outage of your service."
     );
 
@@ -32,15 +32,6 @@ internal sealed class Spof3001() : BareClientRule(Rule)
         }
 
         var name = destination.Host is { } host ? $"'{host}'" : destination.Description;
-        var finding = About(client, call, name, Fix, context)
-            .With("host", destination.Host)
-            .With("category", destination.Category)
-            .With("readsOnly", client.Calls.All(c => !c.IsUnsafe) ? "true" : "false");
-        return destination.IsKnownThirdParty && !IsOpen(client, context)
-            ? finding
-            : finding with
-            {
-                Severity = DiagnosticSeverity.Info,
-            };
+        return About(client, call, name, Fix, context).With("host", destination.Host).With("category", destination.Category);
     }
 }

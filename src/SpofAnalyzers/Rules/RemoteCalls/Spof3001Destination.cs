@@ -5,9 +5,8 @@ namespace SpofAnalyzers.Rules;
 /// <summary>The third party that a call of a client reaches.</summary>
 /// <param name="Host">Null when only its name tells.</param>
 /// <param name="Category">payments, identity, …; null for a public host of which nothing is known.</param>
-/// <param name="IsKnownThirdParty">False for a public host that is neither known nor own.</param>
 /// <param name="Description">As a person would say it.</param>
-internal sealed record Spof3001Destination(string? Host, string? Category, bool IsKnownThirdParty, string Description)
+internal sealed record Spof3001Destination(string? Host, string? Category, string Description)
 {
     /// <summary>Null when the destination is not remote, is own, is telemetry, or cannot be told.</summary>
     public static Spof3001Destination? DestinationOfCall(ClientFact client, CallSite call, FactContext context)
@@ -47,16 +46,10 @@ internal sealed record Spof3001Destination(string? Host, string? Category, bool 
         return verdict switch
         {
             { Category: KnownHosts.Telemetry } => null,
-            { Class: HostClass.Saas, Category: { } category } => new(
-                endpoint.Host,
-                category,
-                true,
-                $"'{endpoint.Host}' ({category})"
-            ),
+            { Class: HostClass.Saas, Category: { } category } => new(endpoint.Host, category, $"'{endpoint.Host}' ({category})"),
             { Class: HostClass.PublicName } when !HostOwner.IsLikely(endpoint.Host, context) => new(
                 endpoint.Host,
                 null,
-                false,
                 $"'{endpoint.Host}'"
             ),
             _ => null,
@@ -64,7 +57,7 @@ internal sealed record Spof3001Destination(string? Host, string? Category, bool 
     }
 
     private static Spof3001Destination? OfName(string name) =>
-        Spof3001Brands.In(name) is var (brand, category) ? new(null, category, true, $"{brand} ({category})") : null;
+        Spof3001Brands.In(name) is var (brand, category) ? new(null, category, $"{brand} ({category})") : null;
 
     private static ParsedEndpoint? HostOf(string text)
     {

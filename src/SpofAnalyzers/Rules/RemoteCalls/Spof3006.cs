@@ -14,7 +14,7 @@ internal sealed class Spof3006() : OperationRule(Rule)
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3006",
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Info,
         "Long-lived HttpClient never re-resolves DNS",
         "'{0}' keeps its connections open indefinitely. It does not follow a DNS failover. Set PooledConnectionLifetime on its handler, or use IHttpClientFactory.",
         "A static or singleton HttpClient without a connection lifetime keeps using the address that it resolved first, which defeats DNS failover."
@@ -54,16 +54,8 @@ internal sealed class Spof3006() : OperationRule(Rule)
                 is { } holder
             && !DevelopmentOnly.Covers(operation)
             && !HttpFacts.IntroducedBy(operation, context, cancellationToken).Any(c => ClientAddresses.AreWithoutDns(c, context))
-                ? Finding(creation.Syntax.GetLocation(), Fix, holder) with
-                {
-                    Severity = IsInHealthCheck(creation, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity,
-                }
+                ? Finding(creation.Syntax.GetLocation(), Fix, holder)
                 : null;
-
-    /// <summary>No request waits for the client of a health check.</summary>
-    private static bool IsInHealthCheck(IOperation creation, CancellationToken cancellationToken) =>
-        creation.SemanticModel?.GetEnclosingSymbol(creation.Syntax.SpanStart, cancellationToken)?.ContainingType?.AllInterfaces
-            is [{ Name: "IHealthCheck" }];
 
     /// <summary>What keeps the client for as long as the process lives: a static member, a member of a singleton, or the container itself.</summary>
     private static string? Holder(IOperation creation, FactContext context, CancellationToken cancellationToken)

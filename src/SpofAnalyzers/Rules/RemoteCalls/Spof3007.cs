@@ -13,7 +13,7 @@ internal sealed class Spof3007() : OperationRule(Rule)
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3007",
-        DiagnosticSeverity.Info,
+        DiagnosticSeverity.Warning,
         "Remote call has no timeout",
         "{0} has no timeout{1}. If the server hangs, the call and all of its callers hang too. Set a timeout.",
         "Without a timeout, a dependency that hangs also blocks its callers."

@@ -9,11 +9,14 @@ internal sealed class Spof3015() : BareClientRule(Rule)
     private const string Fix =
         "Add 'AddStandardResilienceHandler' (package Microsoft.Extensions.Http.Resilience) and call 'Retry.DisableForUnsafeHttpMethods()' in its options. At a minimum, set a 'Timeout' that suits the caller; the default is 100 s.";
 
+    private const string GrpcFix =
+        "Add a 'RetryPolicy' or a 'HedgingPolicy' to the channel's 'ServiceConfig', and give each call a deadline. Retry only methods that are safe to repeat.";
+
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF3015",
-        DiagnosticSeverity.Info,
-        "Internal service client has no retry, timeout or fallback",
-        "'{0}' calls {1} without retries, a timeout or a fallback{3}. {2}. Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience).",
+        DiagnosticSeverity.Warning,
+        "Service client has no retry, timeout or fallback",
+        "'{0}' calls {1} without retries, a timeout or a fallback{3}. {2}. {4}.",
         "Instances restart with every release. A client without retries fails on each restart, and without a timeout it waits 100 s for an instance that hangs."
     );
 
@@ -26,14 +29,17 @@ internal sealed class Spof3015() : BareClientRule(Rule)
         client.TimeoutsSet.Count == 0
         && call is { Fails: true, IsLimited: false, Location.SourceTree: { } file }
         && Spof3001Destination.DestinationOfCall(client, call, context) is null
-        && OwnService(call.AddressWith(client), context) is { } service
+        && DescribeService(client, call.AddressWith(client), context) is { } service
         && !OwnDeadlines.In([file], cancellationToken)
         && !IsHealthCheck(call, context, cancellationToken)
-            ? About(client, call, service, Fix, context)
+            ? About(client, call, service, client.IsGrpc ? GrpcFix : Fix, context)
             : null;
 
-    /// <summary>As a person would name it; null unless the address shows that it belongs to the system.</summary>
-    private static string? OwnService(AddressFact address, FactContext context)
+    /// <summary>
+    /// Describes the service that a client calls. Returns null for a local or allowed host, and for a server's unnamed client
+    /// without a known address, which usually fetches the URLs that its users supply.
+    /// </summary>
+    private static string? DescribeService(ClientFact client, AddressFact address, FactContext context)
     {
         var stated = address.Key is { } setting ? context.Configuration.Lookup(setting) : [];
         if (
@@ -45,7 +51,14 @@ internal sealed class Spof3015() : BareClientRule(Rule)
             is not { Host: var host }
         )
         {
-            return address.Key is { } key && context.Configuration.IsLocalAnywhere(key) ? $"the service at '{key}'" : null;
+            if (address.Key is { } key)
+            {
+                return $"the service at '{key}'";
+            }
+
+            var hasOneServer =
+                client.IsGrpc || client.Kind != ClientKind.AdHoc || context.Options.ApplicationKind == ApplicationKind.Client;
+            return hasOneServer ? "a remote service" : null;
         }
 
         return HostClassifier.Classify(host, context.Options.Hosts).Class switch
@@ -59,7 +72,7 @@ internal sealed class Spof3015() : BareClientRule(Rule)
             or HostClass.PrivateIp
             or HostClass.Own => $"'{host}'",
             HostClass.PublicName when HostOwner.IsLikely(host, context) => $"'{host}'",
-            HostClass.Loopback when address.Key is { } key && stated.Count == 0 => $"the service at '{key}'",
+            HostClass.Loopback or HostClass.Placeholder when address.Key is { } key => $"the service at '{key}'",
             _ => null,
         };
     }

@@ -30,7 +30,7 @@ internal sealed class Spof3016() : OperationRule(Rule)
                 && lazy.Arguments.Argument("mode")?.Core() is IFieldReferenceOperation { Field.Name: "PublicationOnly" }
             )
             || Holder(lazy) is not { } holder
-            || MemberWrites.WritesInCompilation(context).SingleValue(holder, cancellationToken) is null
+            || IsReplaced(holder, lazy, context, cancellationToken)
             || Called(factory, context, cancellationToken) is not { } called
         )
         {
@@ -49,6 +49,16 @@ internal sealed class Spof3016() : OperationRule(Rule)
             : null;
     }
 
+    /// <summary>Returns true if other code can assign a new value, for example after a failure.</summary>
+    private static bool IsReplaced(ISymbol holder, IOperation lazy, FactContext context, CancellationToken cancellationToken)
+    {
+        var writes = MemberWrites.WritesInCompilation(context);
+        return lazy.User() is ICoalesceAssignmentOperation
+            ? holder.DeclaredAccessibility != Accessibility.Private
+                || writes.GetValues(holder, cancellationToken).Any(value => value.Core().Syntax != lazy.Syntax)
+            : writes.SingleValue(holder, cancellationToken) is null;
+    }
+
     /// <summary>The member that is given the value when its owner is made.</summary>
     private static ISymbol? Holder(IOperation lazy) =>
         lazy.User() switch
@@ -58,6 +68,7 @@ internal sealed class Spof3016() : OperationRule(Rule)
             ISimpleAssignmentOperation { Target: IMemberReferenceOperation target }
                 when lazy.EnclosingSymbol()
                     is IMethodSymbol { MethodKind: MethodKind.Constructor or MethodKind.StaticConstructor } => target.Member,
+            ICoalesceAssignmentOperation { Target: IMemberReferenceOperation target } => target.Member,
             _ => null,
         };
 

@@ -13,7 +13,8 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
     public override IReadOnlyList<string> Calls => ["Set"];
 
     public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
-        TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken).MayMention(Cache);
+        TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken) is var summary
+        && (summary.MayMention(Cache) || summary.MayMention("MemoryCache"));
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
@@ -40,7 +41,9 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
 
         return Finding(call.NameLocation(), Spof4001.Fix, call.Receiver()?.Syntax.ToString() ?? "cache", item.Name) with
         {
-            Severity = DiagnosticSeverity.Info,
+            Severity = isHandedOver ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            AdditionalLocations = (call.Receiver()?.Core() as IFieldReferenceOperation)?.Field.Locations
+                ?? ImmutableArray<Location>.Empty,
             Replicated = isHandedOver ? (Spof4001.Consequence, null) : null,
             Properties = ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", "inProcessState")
@@ -77,11 +80,8 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
     }
 
     private static bool IsDrawn(IOperation made) =>
-        made
-            is IInvocationOperation
-            {
-                TargetMethod: { Name: "NewGuid" } or { ContainingType.Name: "RandomNumberGenerator" or "Random" }
-            };
+        made is IInvocationOperation { TargetMethod: var method }
+        && (method.Name == "NewGuid" || method.ContainingType.Name.StartsWith("Random", StringComparison.Ordinal));
 
     /// <summary>True where other code of the same class reads an entry and removes it, and puts none in. Who only removes one takes a copy for stale.</summary>
     private static bool IsTakenOut(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>

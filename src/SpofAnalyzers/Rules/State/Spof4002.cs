@@ -19,21 +19,6 @@ internal sealed class Spof4002() : OperationRule(Rule)
         "Accepted work that waits in an in-process channel, queue or task is lost when the process stops. Write it to an outbox table or a broker first."
     );
 
-    /// <summary>Words that say that somebody counts on the work.</summary>
-    private static readonly string[] Weighty =
-    [
-        "Order",
-        "Payment",
-        "Invoice",
-        "Audit",
-        "Mail",
-        "Email",
-        "Notification",
-        "Webhook",
-        "WebHook",
-        "Event",
-    ];
-
     public override IReadOnlyList<string> Calls => ["Enqueue", "TryWrite", "WriteAsync", "Add", "TryAdd", "Push", "Run"];
 
     public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
@@ -65,7 +50,7 @@ internal sealed class Spof4002() : OperationRule(Rule)
             && context.Is(type, "System.Threading.Tasks.Task")
             && Spof4002Tasks.Item(call, context) is { } item
             && !DevelopmentOnly.Covers(call)
-                ? FindingAt(call, "Task.Run", $"processes {item.Name} after the response is sent", IsWeighty(item.Name), [])
+                ? FindingAt(call, "Task.Run", $"processes {item.Name} after the response is sent", IsCritical(item.Name), [])
                 : null;
     }
 
@@ -92,7 +77,7 @@ internal sealed class Spof4002() : OperationRule(Rule)
             call,
             owner.Name + "." + member.Name,
             $"queues {fact.Element} in memory",
-            fact.Tier == StateTier.A && (IsWeighty(fact.Element) || IsWeighty(owner.Name)),
+            fact.Tier == StateTier.A && IsCritical(fact.Element) && IsCritical(owner.Name),
             [fact.Location, fact.Removal]
         );
     }
@@ -106,7 +91,7 @@ internal sealed class Spof4002() : OperationRule(Rule)
                 call,
                 $"Channel<{shared.Item.Name}>",
                 $"queues {shared.Item.Name} in memory",
-                IsWeighty(shared.Item.Name),
+                IsCritical(shared.Item.Name),
                 [shared.Creation.NameLocation(), shared.Reading.NameLocation()]
             )
             : null;
@@ -118,7 +103,7 @@ internal sealed class Spof4002() : OperationRule(Rule)
                 call,
                 queue.ContainingType.Name + "." + queue.Name,
                 $"queues {item.Name} in memory",
-                IsWeighty(item.Name) || IsWeighty(queue.ContainingType.Name),
+                IsCritical(item.Name) && IsCritical(queue.ContainingType.Name),
                 places.Cast<Location?>()
             )
             : null;
@@ -127,12 +112,12 @@ internal sealed class Spof4002() : OperationRule(Rule)
         IInvocationOperation call,
         string what,
         string how,
-        bool isWeighty,
+        bool isCritical,
         IEnumerable<Location?> additional
     ) =>
         Finding(call.NameLocation(), Fix, what, how) with
         {
-            Severity = isWeighty ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            Severity = isCritical ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
             AdditionalLocations = additional.OfType<Location>().ToImmutableArray(),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
         };
@@ -148,5 +133,5 @@ internal sealed class Spof4002() : OperationRule(Rule)
         && insertion.SourceTree == call.Syntax.SyntaxTree
         && insertion.SourceSpan.IntersectsWith(call.Syntax.Span);
 
-    private static bool IsWeighty(string name) => Weighty.Any(w => name.IndexOf(w, StringComparison.Ordinal) >= 0);
+    private static bool IsCritical(string name) => !ExpendableData.IsNamedBy(name);
 }

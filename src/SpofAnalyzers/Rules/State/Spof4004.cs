@@ -69,16 +69,21 @@ internal sealed class Spof4004() : OperationRule(Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
+        if (
+            operation.Syntax is InvocationExpressionSyntax syntax
+            && TreeNames.NameOf(syntax) is { } method
+            && TokenKeys.Contains(method)
+        )
+        {
+            // The methods have distinctive names, so a call into a missing package counts too.
+            var isOfLibrary =
+                operation is IInvalidOperation or { Type.Name: "IIdentityServerBuilder" or "OpenIddictServerBuilder" };
+            return isOfLibrary && MayRunInProduction(operation) ? OfTokenKeys(operation) : null;
+        }
+
         if (operation is not IInvocationOperation { TargetMethod: { ContainingType.Name: var type, Name: var name } } call)
         {
             return null;
-        }
-
-        if (TokenKeys.Contains(name))
-        {
-            return call.Type?.Name is "IIdentityServerBuilder" or "OpenIddictServerBuilder" && MayRunInProduction(call)
-                ? OfTokenKeys(call)
-                : null;
         }
 
         if (type == "DataProtectionBuilderExtensions")
@@ -117,21 +122,24 @@ internal sealed class Spof4004() : OperationRule(Rule)
     }
 
     private RuleFinding FindingAt(
-        IInvocationOperation call,
+        IOperation call,
         string message,
         DiagnosticSeverity severity,
         string folder = "~/.aspnet/DataProtection-Keys"
-    ) =>
-        Finding(call.NameLocation(), Fix, call.TargetMethod.Name, message) with
+    )
+    {
+        var method = TreeNames.NameOf((InvocationExpressionSyntax)call.Syntax)!;
+        return Finding(call.NameLocation(), Fix, method, message) with
         {
             Severity = severity,
 
             // Many who ask for views render no form.
-            Replicated = call.TargetMethod.Name is "AddMvc" or "AddControllersWithViews"
+            Replicated = method is "AddMvc" or "AddControllersWithViews"
                 ? null
                 : ("they reject each other's cookies and forms", folder),
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
         };
+    }
 
     /// <summary>One finding for the application: at its most telling call.</summary>
     private static bool IsFirst(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
@@ -178,15 +186,10 @@ internal sealed class Spof4004() : OperationRule(Rule)
         CallSearch.Mentions(context, cancellationToken, "ApiController", "ControllerBase", "Controller")
         && !CallSearch.Mentions(context, cancellationToken, Pages);
 
-    /// <summary>A key for developers lies in a file, which an image may bring to all instances.</summary>
-    private RuleFinding OfTokenKeys(IInvocationOperation call)
+    /// <summary>A conditional call is information, because its branch may not run in production.</summary>
+    private RuleFinding OfTokenKeys(IOperation call)
     {
-        var isCertain =
-            !RegistrationBranch.IsConditional(call.Syntax)
-            && (
-                call.TargetMethod.Name.StartsWith("AddEphemeral", StringComparison.Ordinal)
-                || call.Arguments.Argument("persistKey")?.ConstantValue.Value is false
-            );
+        var isCertain = !RegistrationBranch.IsConditional(call.Syntax);
         var finding = FindingAt(
             call,
             "creates a token key per instance. Other replicas reject its tokens, and replacing it signs users out. Give all replicas the same certificate",

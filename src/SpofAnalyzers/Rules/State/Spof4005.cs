@@ -13,7 +13,7 @@ internal sealed class Spof4005() : OperationRule(Rule)
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4005",
-        DiagnosticSeverity.Info,
+        DiagnosticSeverity.Warning,
         "SignalR has no backplane",
         "'{0}' {1}.",
         "Each SignalR connection belongs to one process. Messages reach clients on other replicas only through a backplane, and a Blazor Server circuit ends with its replica."
@@ -65,7 +65,7 @@ internal sealed class Spof4005() : OperationRule(Rule)
                     : "keeps each user's circuit in one replica's memory. The circuit is lost with that replica. Use sticky sessions and store important state elsewhere"
             )
             .With("dependencyKind", "inProcessState");
-        return isHub ? finding.WithSeveralInstances("clients miss messages") : finding;
+        return isHub ? finding.WithSeveralInstances("clients miss messages") : finding.AsInfo();
     }
 
     private static bool HasBackplane(FactContext context, CancellationToken cancellationToken) =>

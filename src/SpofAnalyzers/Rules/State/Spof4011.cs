@@ -11,14 +11,13 @@ internal sealed class Spof4011() : OperationRule(Rule)
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF4011",
-        DiagnosticSeverity.Info,
+        DiagnosticSeverity.Warning,
         "Server writes durable data to its local disk",
         "'{0}' writes to the local disk under '{1}'. The files are lost with the machine, and other replicas do not see them. Use blob storage or a shared volume.",
-        "Files in the application's folder are stored on the disk of one machine or container. Store them in blob storage, in a database or on a shared volume.",
-        isEnabledByDefault: false
+        "Files in the application's folder are stored on the disk of one machine or container. Store them in blob storage, in a database or on a shared volume."
     );
 
-    /// <summary>Names by which files are read again or served.</summary>
+    /// <summary>Names that show that files matter later: they are read again, served, or uploaded by users.</summary>
     private static readonly string[] Readers =
     [
         "ReadAllText",
@@ -37,6 +36,8 @@ internal sealed class Spof4011() : OperationRule(Rule)
         "UseStaticFiles",
         "MapStaticAssets",
         "StreamReader",
+        "WebRootPath",
+        "IFormFile",
     ];
 
     public override IReadOnlyList<string> Calls =>

@@ -70,7 +70,7 @@ internal static class ConnectionTexts
             Severity = verdict.IsWarning ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
             Arguments = verdict.Arguments.ToImmutableArray(),
         };
-        return verdict.Edit is var (kind, value) && files.Length == 0 && address.Location.SourceTree == at.SourceTree
+        return verdict.Edit is var (kind, value) && (files.Length > 0 || address.Location.SourceTree == at.SourceTree)
             ? finding.With(kind, value)
             : finding;
     }

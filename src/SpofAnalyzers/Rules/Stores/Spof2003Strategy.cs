@@ -1,8 +1,12 @@
+using SpofAnalyzers.Connections;
+
 namespace SpofAnalyzers.Rules;
 
 /// <summary>Reads the provider options of a context.</summary>
 internal static class Spof2003Strategy
 {
+    public static string[] StrategyMethods { get; } = ["EnableRetryOnFailure", "ExecutionStrategy"];
+
     /// <summary>The calls that enable retries or set a strategy, in the options or in helpers of the project; null among them stands for code that cannot be seen.</summary>
     public static IEnumerable<IInvocationOperation?> CallsForRetries(
         IInvocationOperation call,
@@ -33,8 +37,30 @@ internal static class Spof2003Strategy
         return calls.Where(SetsStrategy);
     }
 
-    private static bool SetsStrategy(IInvocationOperation call) =>
-        call.TargetMethod.Name is "EnableRetryOnFailure" or "ExecutionStrategy";
+    /// <summary>Returns true if another statement adds a strategy to the same options, without an address of its own.</summary>
+    public static bool IsSetSeparately(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        var type = ConnectionNames.ContextType(call, context);
+        return StrategyMethods
+            .SelectMany(name => CallSearch.CallsByName(name, context, cancellationToken))
+            .Any(strategy =>
+            {
+                var provider = strategy
+                    .Ancestors()
+                    .OfType<IInvocationOperation>()
+                    .FirstOrDefault(outer => context.Options.Models.Connection(outer.TargetMethod) is not null);
+                if (provider is not null && Spof2003.HasAddress(provider))
+                {
+                    return false;
+                }
+
+                return type is not null && ConnectionNames.ContextType(provider ?? strategy, context) is { } other
+                    ? SymbolEqualityComparer.Default.Equals(type, other)
+                    : strategy.Root().Syntax == call.Root().Syntax;
+            });
+    }
+
+    private static bool SetsStrategy(IInvocationOperation call) => StrategyMethods.Contains(call.TargetMethod.Name);
 
     /// <summary>The argument for the options of the provider, not for those of the context; null when it is left out.</summary>
     private static IOperation? OptionsOf(IInvocationOperation call)

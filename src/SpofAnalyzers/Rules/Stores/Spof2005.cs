@@ -10,7 +10,7 @@ internal sealed class Spof2005() : OperationRule(Rule)
 {
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2005",
-        DiagnosticSeverity.Info,
+        DiagnosticSeverity.Warning,
         "Server stores data in an embedded or attached database file",
         "{0} stores its data in {1}. The data is lost with that machine, and other replicas do not see it. Use a database server.",
         "An embedded database is a file on one machine, so it cannot fail over or be shared by replicas on other machines."
@@ -53,10 +53,19 @@ internal sealed class Spof2005() : OperationRule(Rule)
             [],
             context
         );
-        return ConnectionTexts
-            .Judge(Rule, operation.NameLocation(), use, address, context)
-            ?.With("clientName", name)
-            .WithSeveralInstances("each has its own database file", path: "");
+        var finding = ConnectionTexts.Judge(Rule, operation.NameLocation(), use, address, context);
+        if (isEmbedded && contextType is not null && !ConnectionValues.KnownConnectionStrings(address, context).Any())
+        {
+            // The provider proves that the data of a context is local, whatever the connection string is.
+            finding = Finding(operation.NameLocation(), DatabaseFile.Fix, name, "a local database file")
+                .With("dependencyKind", "database")
+                .With("configKey", address.Key) with
+            {
+                Connection = finding?.Connection,
+            };
+        }
+
+        return finding?.With("clientName", name).WithSeveralInstances("each has its own database file", path: "");
     }
 
     private static (AddressFact Address, bool IsEmbedded)? AddressOf(

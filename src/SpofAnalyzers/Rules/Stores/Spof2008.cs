@@ -11,30 +11,11 @@ internal sealed class Spof2008() : OperationRule(Rule)
 {
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2008",
-        DiagnosticSeverity.Info,
+        DiagnosticSeverity.Warning,
         "Redis outage prevents startup",
         "Connecting throws if Redis at '{0}' is unavailable. As a result, {1}. Set 'abortConnect=false'.",
         "By default, connecting throws if Redis is unavailable, which makes Redis a startup dependency of the service."
     );
-
-    private static readonly string[] Caches = ["AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache"];
-
-    /// <summary>Names that show another use of Redis than as a cache.</summary>
-    private static readonly string[] OtherUses =
-    [
-        "GetDatabase",
-        "GetSubscriber",
-        "GetServer",
-        "IDatabase",
-        "ISubscriber",
-        "AddStackExchangeRedis",
-        "PersistKeysToStackExchangeRedis",
-        "RedLockFactory",
-        "RedisDistributedLock",
-        "RedisDistributedSynchronizationProvider",
-        "AddRedisStorage",
-        "UseRedisStorage",
-    ];
 
     public override IReadOnlyList<string> Assemblies => ["StackExchange.Redis"];
 
@@ -56,19 +37,31 @@ internal sealed class Spof2008() : OperationRule(Rule)
             return null;
         }
 
-        var names = NamesInCode.NamesInCompilation(context);
-        var isCacheOnly = names.MentionsAny(Caches, cancellationToken) && !names.MentionsAny(OtherUses, cancellationToken);
-        var use = new ConnectionUse(
-            ConnectionDriver.Other,
-            consequence,
-            fact.Address.Key,
-            isCacheOnly ? [RedisConnection.CacheOnly] : [],
-            [.. context.Options.AllowedHosts]
-        );
+        var use = new ConnectionUse(ConnectionDriver.Other, consequence, fact.Address.Key, [], [.. context.Options.AllowedHosts]);
         var finding = ConnectionTexts
             .Judge(Rule, fact.Location, use, fact.Address, context)
             ?.With("dependencyKind", "cache")
             .With("clientName", fact.Name);
+        if (
+            finding is { IsOpen: true }
+            && context.Configuration.GetLocalValues(fact.Address.Key!).ToList() is [var local, ..] values
+        )
+        {
+            // A deployment replaces the host of a developer's setting, and usually keeps its options.
+            var verdict = values.TrueForAll(value => use.Judge(Rule.Id, value, null) is not null)
+                ? use.Judge(Rule.Id, local, null)
+                : null;
+            return verdict is null
+                ? finding
+                : finding with
+                {
+                    IsOpen = false,
+                    Severity = DiagnosticSeverity.Warning,
+                    Fix = verdict.Fix,
+                    Arguments = ImmutableArray.Create(fact.Address.Key!, consequence),
+                };
+        }
+
         return finding is null || fact.Address.Key is not null
             ? finding
             : finding with

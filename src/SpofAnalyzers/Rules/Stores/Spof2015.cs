@@ -2,7 +2,7 @@ namespace SpofAnalyzers.Rules;
 
 /// <summary>
 /// SPOF2015: a classic queue lives on one node of the cluster, however many nodes there are, and one that is not durable not even over a restart
-/// of it. Info, because a policy of the broker may say otherwise.
+/// of it. A durable queue is information, because the default queue type of the broker can replicate it.
 /// </summary>
 internal sealed class Spof2015() : OperationRule(Rule)
 {
@@ -26,7 +26,7 @@ internal sealed class Spof2015() : OperationRule(Rule)
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2015",
-        DiagnosticSeverity.Info,
+        DiagnosticSeverity.Warning,
         "Work queue is not durable or not replicated",
         "Queue '{0}' is {1}. Its messages are {2}. Declare a durable quorum queue.",
         "A work queue that is stored on one broker node becomes unavailable or loses its messages when that node fails."
@@ -41,7 +41,7 @@ internal sealed class Spof2015() : OperationRule(Rule)
         if (
             operation is not IInvocationOperation call
             || !call.TargetMethod.ContainingType.IsInNamespace("RabbitMQ")
-            || call.Arguments.Argument("queue")?.ConstantValue is not { HasValue: true, Value: string { Length: > 0 } queue }
+            || FindQueueName(call, context, cancellationToken) is not { Length: > 0 } queue
             || Flag(call, "exclusive") != false
             || Flag(call, "autoDelete") != false
             || Flag(call, "passive") == true
@@ -66,15 +66,29 @@ internal sealed class Spof2015() : OperationRule(Rule)
             _ => default,
         };
 
+        if (state is null || DevelopmentOnly.Covers(call))
+        {
+            return null;
+        }
+
         // The default type of a broker holds for durable queues only.
-        return state is null || DevelopmentOnly.Covers(call)
-            ? null
-            : Finding(call.NameLocation(), Fix, queue, state, loss!)
-                .With("dependencyKind", "queue")
-                .With("destination", queue)
-                .With("server", Server.RabbitMq.Name)
-                .With("queueType", insists || Flag(call, "durable") == false ? "classic" : null);
+        var isTransient = Flag(call, "durable") == false;
+        var finding = Finding(call.NameLocation(), Fix, queue, state, loss!)
+            .With("dependencyKind", "queue")
+            .With("destination", queue)
+            .With("server", Server.RabbitMq.Name)
+            .With("queueType", insists || isTransient ? "classic" : null);
+        return isTransient ? finding : finding.AsInfo();
     }
+
+    /// <summary>Returns the constant name of the queue, or the key of the setting that names a queue that is not durable.</summary>
+    private static string? FindQueueName(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
+        call.Arguments.Argument("queue") switch
+        {
+            { ConstantValue.Value: string name } => name,
+            { } value when Flag(call, "durable") == false => ValueFlow.ResolveAddress(value, context, cancellationToken).Key,
+            _ => null,
+        };
 
     /// <summary>The constant that the call gives or leaves to the default; null for one that is not known.</summary>
     private static bool? Flag(IInvocationOperation call, string parameter) =>

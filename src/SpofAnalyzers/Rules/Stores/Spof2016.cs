@@ -5,20 +5,6 @@ internal sealed class Spof2016() : OperationRule(Rule)
 {
     private const string Fix = "Remove the setting. The default waits for all in-sync replicas.";
 
-    /// <summary>Words of names of code whose messages may get lost.</summary>
-    private static readonly string[] Expendable =
-    [
-        "Metric",
-        "Telemetry",
-        "Log",
-        "Trace",
-        "Tracing",
-        "Click",
-        "Heartbeat",
-        "Sensor",
-        "Analytics",
-    ];
-
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2016",
         DiagnosticSeverity.Info,
@@ -52,14 +38,12 @@ internal sealed class Spof2016() : OperationRule(Rule)
             .Any(n =>
                 n switch
                 {
-                    TypeDeclarationSyntax type => Is(type.Identifier.ValueText),
-                    MethodDeclarationSyntax method => Is(method.Identifier.ValueText),
-                    LocalFunctionStatementSyntax function => Is(function.Identifier.ValueText),
-                    PropertyDeclarationSyntax property => Is(property.Identifier.ValueText),
-                    VariableDeclaratorSyntax variable => Is(variable.Identifier.ValueText),
+                    TypeDeclarationSyntax type => ExpendableData.IsNamedBy(type.Identifier.ValueText),
+                    MethodDeclarationSyntax method => ExpendableData.IsNamedBy(method.Identifier.ValueText),
+                    LocalFunctionStatementSyntax function => ExpendableData.IsNamedBy(function.Identifier.ValueText),
+                    PropertyDeclarationSyntax property => ExpendableData.IsNamedBy(property.Identifier.ValueText),
+                    VariableDeclaratorSyntax variable => ExpendableData.IsNamedBy(variable.Identifier.ValueText),
                     _ => false,
                 }
             );
-
-    private static bool Is(string name) => Expendable.Any(w => name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 }

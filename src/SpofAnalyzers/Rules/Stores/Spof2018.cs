@@ -1,3 +1,4 @@
+using SpofAnalyzers.Clients;
 using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
@@ -10,7 +11,7 @@ internal sealed class Spof2018() : OperationRule(Rule)
 
     private static readonly DiagnosticDescriptor Rule = Describe(
         "SPOF2018",
-        DiagnosticSeverity.Info,
+        DiagnosticSeverity.Warning,
         "Cache failure is not treated as a cache miss",
         "A failure of '{0}' is not handled. A cache outage fails the request, although '{1}' has the data. Catch the exception and treat it as a cache miss.",
         "A cache in front of a data store is an additional single point of failure unless its failures are treated as cache misses."
@@ -58,15 +59,22 @@ internal sealed class Spof2018() : OperationRule(Rule)
                     read.TargetMethod.Name,
                     TreeNames.NameOf((InvocationExpressionSyntax)source.Syntax) ?? source.TargetMethod.Name
                 )
-                .AlsoAt(source.NameLocation())
+                .AlsoAt([source.NameLocation(), write.NameLocation(), .. FindRegistrations(context, cancellationToken)])
                 .With("dependencyKind", "cache")
             : null;
     }
 
+    /// <summary>Returns the calls that choose the server of the distributed cache.</summary>
+    private static IEnumerable<Location> FindRegistrations(FactContext context, CancellationToken cancellationToken) =>
+        context
+            .Options.Models.SharedConnections.Where(shared => shared.Value.Types.Contains(Caches[0]))
+            .SelectMany(shared => CallSearch.CallsByName(shared.Key, context, cancellationToken))
+            .Select(registration => registration.NameLocation());
+
     private static bool IsOfCache(IInvocationOperation call) => Caches.Contains(call.Receiver()?.Type?.Name);
 
     /// <summary>
-    /// Returns true if a handler of the client's exception neither throws nor returns. Most reads have one, and the exception flow
+    /// Returns true if a handler of the client's exception only logs or does nothing. Most reads have one, and the exception flow
     /// would cost the editor several milliseconds for each.
     /// </summary>
     private static bool HasObviousHandler(IInvocationOperation read, FactContext context) =>
@@ -74,19 +82,33 @@ internal sealed class Spof2018() : OperationRule(Rule)
             .GetTryStatements(read)
             .SelectMany(statement => statement.Catches)
             .Any(clause =>
-                !clause.Handler.Descendants().Any(operation => operation is IThrowOperation or IReturnOperation)
+                clause.Filter is null
+                && !clause.Handler.Descendants().Any(MayEndInFailure)
                 && Failure
                     .GetForServerCall(read, context)
                     .Exceptions.Any(name => context.Compilation.HasImplicitConversion(context.Type(name), clause.ExceptionType))
             );
 
+    private static bool MayEndInFailure(IOperation operation) =>
+        operation switch
+        {
+            IThrowOperation or IReturnOperation => true,
+            IAssignmentOperation { Target.Type.SpecialType: SpecialType.System_Boolean } => true,
+            IInvocationOperation call => !call.TargetMethod.DeclaringSyntaxReferences.IsEmpty,
+            _ => false,
+        };
+
     private static bool IsSource(IInvocationOperation call) =>
         call.Syntax is InvocationExpressionSyntax
         && !IsOfCache(call)
         && (
-            call.TargetMethod.MethodKind == MethodKind.DelegateInvoke
+            (call.TargetMethod is { MethodKind: MethodKind.DelegateInvoke, ContainingType: var type } && !IsNextStep(type))
             || (CallVerbs.Reads(call.TargetMethod.Name) && CallProtection.IsTask(call.Type))
         );
+
+    /// <summary>The next step of a request pipeline can have side effects, which an idempotency filter must not repeat.</summary>
+    private static bool IsNextStep(INamedTypeSymbol function) =>
+        function.ContainingNamespace.ToDisplayString().StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal);
 
     /// <summary>True when a choice after the read leads to the source or returns before it. What is always asked only adds to what the cache alone holds.</summary>
     private static bool IsOnMiss(IOperation source, IOperation read, IOperation function) =>
@@ -105,13 +127,6 @@ internal sealed class Spof2018() : OperationRule(Rule)
             );
 
     private static bool IsHandled(IInvocationOperation read, FactContext context, CancellationToken cancellationToken) =>
-        CallProtection.MayBeHandled(read, context, cancellationToken)
-        || CallProtection.ProtectionOfCall(read, context, cancellationToken)
-            is { Outcome: CallOutcome.Substitutes or CallOutcome.Unknown }
-                or { Pipeline.HasFallback: null }
-        || (
-            SourceBodies.BodiesInCompilation(context).EnclosingMethod(read, cancellationToken) is { } method
-            && Callers.Get(context).FindAll(method, cancellationToken) is { } callers
-            && callers.All(c => CallProtection.MayBeHandled(c, context, cancellationToken))
-        );
+        CallProtection.ProtectionOfCall(read, context, cancellationToken).Pipeline is { HasFallback: not false }
+        || new CallSurroundings(context, cancellationToken).MayAlwaysBeHandled(read, Failure.GetForServerCall(read, context));
 }

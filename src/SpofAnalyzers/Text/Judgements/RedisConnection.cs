@@ -5,9 +5,6 @@ internal static class RedisConnection
 {
     public const string ConnectsLater = "abortConnect=false";
 
-    /// <summary>The option of a connection that serves as a cache and nothing else.</summary>
-    public const string CacheOnly = "cacheOnly";
-
     private const string ListFix =
         "List the replicas or other cluster members ('a:6379,b:6379'), or use Sentinel ('serviceName'). The additional servers must exist first.";
 
@@ -15,14 +12,17 @@ internal static class RedisConnection
         "Add 'abortConnect=false' to the configuration, or set 'AbortOnConnectFail = false'. The client then connects as soon as Redis is available. "
         + $"If Redis does not respond, startup still waits for 'connectTimeout' times 'connectRetry' ({Server.Redis.Driver!.Connect!.Value.Seconds} s by default).";
 
-    /// <summary>Null for local hosts, for Azure, where the client connects later, and if so configured. The name of the use says what stops.</summary>
+    /// <summary>
+    /// Reports a configuration that makes connecting throw. Returns null for Azure, where the client connects later by default. A local
+    /// host counts only in a setting, because a deployment replaces the host and usually keeps the options.
+    /// </summary>
     public static ConnectionVerdict? MustAnswer(string text, ConnectionUse use) =>
         EndpointParser.Parse(text, ConnectionProvider.Redis) is { Endpoints: [{ Host: var host }, ..] } parsed
         && !parsed.Options.Contains(ConnectsLater)
         && !parsed.Endpoints.Any(e =>
-            IsAzure(e.Host) || HostSuffixes.Contain(use.ExemptHosts, e.Host) || SingleHost.IsLocal(e.Host)
+            IsAzure(e.Host) || HostSuffixes.Contain(use.ExemptHosts, e.Host) || (use.Key is null && SingleHost.IsLocal(e.Host))
         )
-            ? new(StartFix, use.Options.Contains(CacheOnly), host, use.Name) { Host = host }
+            ? new(StartFix, IsWarning: true, host, use.Name) { Host = host }
             : null;
 
     public static ConnectionVerdict? KnowsOne(string text, string where, ConnectionUse use) =>

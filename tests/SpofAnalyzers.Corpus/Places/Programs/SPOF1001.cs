@@ -24,7 +24,7 @@ class Catalogue(HttpClient http)
     public Task<string> ReadAsync() => http.GetStringAsync("items");
 }
 
-//# none | first SPOF1001 | Map data of a hobby project's public service, which has this one address
+//# SPOF3001 | first SPOF1001 SPOF3001 | Map data of a hobby project's public service, which has this one address
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped<PlanetImport>();
 builder.Build().Run();
@@ -39,7 +39,7 @@ public class PlanetImport
     }
 }
 
-//# none | first SPOF1001 | Free bicycles from the feed of a rental company
+//# SPOF3001 | first SPOF1001 SPOF3001 | Free bicycles from the feed of a rental company
 var app = WebApplication.CreateBuilder(args).Build();
 app.MapGet("/bikes/{id}", async (string id) =>
 {
@@ -125,7 +125,7 @@ class Books(HttpClient http)
     public Task<string> ReadAsync(string isbn) => http.GetStringAsync("isbn/" + isbn);
 }
 
-//# SPOF1001 | The web site of the same owner, on a cloud platform, called by a timer
+//# SPOF1001 SPOF3015 | The web site of the same owner, on a cloud platform, called by a timer
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddHostedService<Nightly>();
 builder.Build().Run();

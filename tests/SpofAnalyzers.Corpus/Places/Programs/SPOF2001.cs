@@ -3,7 +3,7 @@ global using Microsoft.EntityFrameworkCore.Design;
 global using Microsoft.Data.SqlClient;
 public class Course { public int Id { get; set; } }
 
-//# none | What scaffolding writes into a context, for the developer's machine
+//# SPOF2003 | What scaffolding writes into a context, for the developer's machine
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Courses>(options => options.UseSqlServer(builder.Configuration.GetConnectionString("Courses")));
 builder.Build().Run();
@@ -19,7 +19,7 @@ public class Courses(DbContextOptions<Courses> options) : DbContext(options)
     }
 }
 
-//# SPOF1001 | A managed database in the code that scaffolding has written
+//# SPOF1001 SPOF2003 | A managed database in the code that scaffolding has written
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Invoices>();
 builder.Build().Run();
@@ -51,7 +51,7 @@ builder.Build().Run();
 
 class Tokens(DbContextOptions<Tokens> options) : DbContext(options);
 
-//# none | first SPOF1001 | A context for the design-time tools
+//# SPOF2003 | first SPOF1001 SPOF2003 | A context for the design-time tools
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Jobs>(options => options.UseSqlServer(builder.Configuration.GetConnectionString("Jobs")));
 builder.Build().Run();
@@ -64,14 +64,14 @@ public class JobsForTools : IDesignTimeDbContextFactory<Jobs>
         new(new DbContextOptionsBuilder<Jobs>().UseSqlServer("Server=sql03.harbour.com;Database=Jobs;User Id=sa;Password=x").Options);
 }
 
-//# SPOF1002 SPOF2001 | A server of the data centre by its address
+//# SPOF1002 SPOF2001 SPOF2003 | A server of the data centre by its address
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Parcels>(options => options.UseSqlServer("Data Source=172.16.34.153;Initial Catalog=Parcels;User ID=sa;Password=x;Connect Timeout=30"));
 builder.Build().Run();
 
 class Parcels(DbContextOptions<Parcels> options) : DbContext(options);
 
-//# SPOF2001 | A numbered server in the settings of production
+//# SPOF2001 SPOF2003 | A numbered server in the settings of production
 //settings appsettings.Production.json { "ConnectionStrings": { "Default": "Server=prodsql01.harbour.local;Database=Harbour;User Id=app;Password=x;TrustServerCertificate=True" } }
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Harbour>(options => options.UseSqlServer(builder.Configuration.GetConnectionString("Default")));
@@ -98,7 +98,7 @@ class Stock(IConfiguration configuration)
     }
 }
 
-//# none | The database container of a compose file by its name
+//# SPOF2003 | The database container of a compose file by its name
 //settings appsettings.json { "ConnectionStrings": { "Orders": "Host=orders-db;Port=5432;Database=orders;Username=app;Password=x" } }
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Orders>(options => options.UseNpgsql(builder.Configuration.GetConnectionString("Orders")));
@@ -106,7 +106,7 @@ builder.Build().Run();
 
 class Orders(DbContextOptions<Orders> options) : DbContext(options);
 
-//# none | Placeholders that the deployment replaces
+//# SPOF2003 | Placeholders that the deployment replaces
 //settings appsettings.Production.json { "ConnectionStrings": { "Default": "Server=<your-server>;Database=Clinic;User Id=<user>;Password=<password>" } }
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Clinic>(options => options.UseSqlServer(builder.Configuration.GetConnectionString("Default")));
@@ -114,7 +114,7 @@ builder.Build().Run();
 
 class Clinic(DbContextOptions<Clinic> options) : DbContext(options);
 
-//# none | Both nodes are named, and the primary is asked for
+//# SPOF2003 | Both nodes are named, and the primary is asked for
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Shop>(options => options.UseNpgsql(builder.Configuration["Db"] ?? "Host=db-a.harbour.com,db-b.harbour.com;Database=shop;Target Session Attributes=primary;Timeout=5"));
 builder.Build().Run();

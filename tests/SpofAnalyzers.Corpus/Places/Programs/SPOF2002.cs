@@ -18,7 +18,7 @@ public class Games
     }
 }
 
-//# SPOF1001 | The same copied options for a managed server
+//# SPOF1001 SPOF2003 | The same copied options for a managed server
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Messages>(options => options.UseSqlServer(
     @"Data Source=webchat.database.windows.net;Initial Catalog=Chat;User ID=app;Password=x;Connect Timeout=30;Encrypt=True;ApplicationIntent=ReadWrite;MultiSubnetFailover=False"));
@@ -26,7 +26,7 @@ builder.Build().Run();
 
 class Messages(DbContextOptions<Messages> options) : DbContext(options);
 
-//# none | A listener of an availability group
+//# SPOF2003 | A listener of an availability group
 //settings appsettings.json { "ConnectionStrings": { "Default": "Server=ag-listener.harbour.com;Database=App;Integrated Security=true;MultiSubnetFailover=True;" } }
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<App>(options => options.UseSqlServer(builder.Configuration.GetConnectionString("Default")));
@@ -34,7 +34,7 @@ builder.Build().Run();
 
 class App(DbContextOptions<App> options) : DbContext(options);
 
-//# none | A developer's server with the option of a listener
+//# SPOF2003 | A developer's server with the option of a listener
 //settings appsettings.json { "ConnectionStrings": { "Default": "Server=localhost;Database=App;User Id=sa;Password=x;TrustServerCertificate=True;MultiSubnetFailover=True;" } }
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<App>(options => options.UseSqlServer(builder.Configuration.GetConnectionString("Default")));
@@ -42,7 +42,7 @@ builder.Build().Run();
 
 class App(DbContextOptions<App> options) : DbContext(options);
 
-//# none | Mirror partner, as the documentation has it
+//# SPOF2003 | Mirror partner, as the documentation has it
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<App>(options => options.UseSqlServer(builder.Configuration["Db"] ?? "Server=Partner_A; Failover Partner=Partner_B; Database=AdventureWorks"));
 builder.Build().Run();
@@ -55,7 +55,7 @@ var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped(_ => new SqlConnection(builder.Configuration.GetConnectionString("Archive")));
 builder.Build().Run();
 
-//# SPOF2002 | Mirror partner and read-only intent in one string
+//# SPOF2002 SPOF2003 | Mirror partner and read-only intent in one string
 //settings appsettings.json { "ConnectionStrings": { "Reports": "Server=sqlprod01;Failover Partner=sqlprod02;Database=Sales;ApplicationIntent=ReadOnly;Integrated Security=true" } }
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Reports>(options => options.UseSqlServer(builder.Configuration.GetConnectionString("Reports")));
@@ -69,7 +69,7 @@ var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddNpgsqlDataSource(builder.Configuration.GetConnectionString("Main")!);
 builder.Build().Run();
 
-//# none | Three PostgreSQL hosts behind poolers, the writable one is asked for
+//# SPOF2003 | Three PostgreSQL hosts behind poolers, the writable one is asked for
 var builder = WebApplication.CreateBuilder(args);
 var text = "Host=10.0.0.11,10.0.0.12,10.0.0.13;" +
     "Port=6432;" +

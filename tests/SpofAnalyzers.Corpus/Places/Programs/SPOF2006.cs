@@ -31,7 +31,7 @@ public static class Program
     public static void Main(string[] args) => Host.CreateDefaultBuilder(args).ConfigureWebHostDefaults(web => web.UseStartup<Startup>()).Build().Run();
 }
 
-//# none | Only while nobody has given a connection string
+//# SPOF2003 | Only while nobody has given a connection string
 var builder = WebApplication.CreateBuilder(args);
 var text = builder.Configuration.GetConnectionString("Default");
 builder.Services.AddDbContext<Tables>(options =>
@@ -49,7 +49,7 @@ builder.Build().Run();
 
 class Tables(DbContextOptions<Tables> options) : DbContext(options);
 
-//# none | A setting decides between two methods
+//# SPOF2003 | A setting decides between two methods
 var builder = WebApplication.CreateBuilder(args);
 Stores.Register(builder.Services, builder.Configuration);
 builder.Build().Run();
@@ -73,7 +73,7 @@ static class Stores
 
 class Boards(DbContextOptions<Boards> options) : DbContext(options);
 
-//# none | Where the context was not configured from outside
+//# SPOF2003 | Where the context was not configured from outside
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Menus>(options => options.UseNpgsql(builder.Configuration.GetConnectionString("Menus")));
 builder.Build().Run();
@@ -93,7 +93,7 @@ class Menus : DbContext
     }
 }
 
-//# none | first SPOF2006 | A context for tests beside the real one
+//# SPOF2003 | first SPOF2003 SPOF2006 | A context for tests beside the real one
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Records>();
 builder.Build().Run();
@@ -128,7 +128,7 @@ class Platforms(Commands commands)
     public int Count => commands.ChangeTracker.Entries().Count();
 }
 
-//# none | Production has SQL Server, the developer's machine has memory
+//# SPOF2003 | Production has SQL Server, the developer's machine has memory
 var builder = WebApplication.CreateBuilder(args);
 if (builder.Environment.IsProduction())
 {
@@ -143,7 +143,7 @@ builder.Build().Run();
 
 class Platforms(DbContextOptions<Platforms> options) : DbContext(options);
 
-//# none | The line is commented out
+//# SPOF2003 | The line is commented out
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Choices>(options =>
     //options.UseInMemoryDatabase("DefaultConnection")

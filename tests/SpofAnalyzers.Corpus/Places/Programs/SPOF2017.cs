@@ -57,7 +57,7 @@ builder.Services.AddMassTransit(x =>
 builder.Services.AddControllers();
 builder.Build().Run();
 
-//# SPOF2017 | A transactional outbox in front of it: what was delivered into memory is lost all the same
+//# SPOF2003 SPOF2017 | A transactional outbox in front of it: what was delivered into memory is lost all the same
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Safety>(options => Microsoft.EntityFrameworkCore.SqlServerDbContextOptionsExtensions.UseSqlServer(options, builder.Configuration.GetConnectionString("Safety")));
 builder.Services.AddMassTransit(x =>

@@ -293,7 +293,7 @@ public class CartOfPage
     public void Remove(Guid id) => _items.TryRemove(id, out _);
 }
 
-//# SPOF4001 | Game rooms and their players in a hub
+//# SPOF4001 SPOF4005 | Game rooms and their players in a hub
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSignalR();
 var app = builder.Build();

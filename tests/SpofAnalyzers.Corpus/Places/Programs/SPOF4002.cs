@@ -158,7 +158,7 @@ public class MailsController(IBackgroundTaskQueue queue, IMailer mailer) : Contr
     }
 }
 
-//# none | The same queue for looking through a folder, which the next run does as well
+//# none | now SPOF4002 | The same queue for looking through a folder, which the next run does as well
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<TaskQueue>();
 builder.Services.AddHostedService<Runner>();
@@ -307,7 +307,7 @@ public class MailTaskWorker(MailTasks queue) : BackgroundService
     }
 }
 
-//# none | The order is in the table before the queue hears of it
+//# SPOF2003 | The order is in the table before the queue hears of it
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Shop>(options => Microsoft.EntityFrameworkCore.SqlServerDbContextOptionsExtensions.UseSqlServer(options, builder.Configuration.GetConnectionString("Shop")));
 builder.Services.AddSingleton<OrderQueue>();

@@ -1,0 +1,63 @@
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>Writes the execution strategy that retries a connection to a PostgreSQL host list.</summary>
+internal static class FailoverStrategy
+{
+    public const string Name = "FailoverExecutionStrategy";
+
+    /// <summary>Replaces a call of <c>EnableRetryOnFailure</c>. Returns null if it has limits, which its owner has to carry over.</summary>
+    public static InvocationExpressionSyntax? Replace(InvocationExpressionSyntax provider, Location retries, string setStrategy)
+    {
+        if (
+            provider.FindNode(retries.SourceSpan, getInnermostNodeForTie: true)
+            is not InvocationExpressionSyntax
+            {
+                Expression: MemberAccessExpressionSyntax access,
+                ArgumentList.Arguments.Count: 0
+            } old
+        )
+        {
+            return null;
+        }
+
+        var call = (InvocationExpressionSyntax)SyntaxFactory.ParseExpression(setStrategy);
+        var replacement = call.WithExpression(access.WithName((SimpleNameSyntax)call.Expression));
+        return provider.ReplaceNode(old, replacement.WithTrailingTrivia(old.GetTrailingTrivia()));
+    }
+
+    /// <summary>Appends the class to a file, unless a type of that name is visible at a position of the unchanged file.</summary>
+    public static SyntaxNode Declare(SyntaxNode root, SemanticModel model, int position)
+    {
+        if (!model.LookupNamespacesAndTypes(position, name: Name).IsEmpty)
+        {
+            return root;
+        }
+
+        // A file-local class lets Fix All declare it in several files.
+        var access =
+            ((CSharpParseOptions)model.SyntaxTree.Options).LanguageVersion >= LanguageVersion.CSharp11 ? "file" : "internal";
+        var exception = model.GetNullableContext(position).AnnotationsEnabled()
+            ? "global::System.Exception?"
+            : "global::System.Exception";
+        var text = $$"""
+
+
+            /// <summary>Also retries while no host is the primary, which Npgsql does not treat as a transient error.</summary>
+            {{access}} sealed class {{Name}} : global::Npgsql.EntityFrameworkCore.PostgreSQL.NpgsqlRetryingExecutionStrategy
+            {
+                public {{Name}}(global::Microsoft.EntityFrameworkCore.Storage.ExecutionStrategyDependencies dependencies)
+                    : base(dependencies) { }
+
+                protected override bool ShouldRetryOn({{exception}} exception) =>
+                    base.ShouldRetryOn(exception) || (exception is global::Npgsql.NpgsqlException && !(exception is global::Npgsql.PostgresException));
+            }
+
+            """;
+        var lines = text.Replace("\r\n", "\n").Substring(1).Replace("\n", StatementSplit.LineEnd(root).ToString());
+        var declaration = Code.Member(lines);
+        var unit = (CompilationUnitSyntax)root;
+        return unit.Members.OfType<FileScopedNamespaceDeclarationSyntax>().FirstOrDefault() is { } space
+            ? unit.ReplaceNode(space, space.AddMembers(declaration))
+            : unit.AddMembers(declaration);
+    }
+}

@@ -1,0 +1,57 @@
+using Microsoft.CodeAnalysis.CodeActions;
+using Microsoft.CodeAnalysis.Text;
+using Spof.Text;
+
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>Fixes a connection string in the configuration files that a diagnostic in code points to.</summary>
+internal static class SettingsEdit
+{
+    /// <summary>Offers to edit every value that the additional locations of a diagnostic show. Returns false if there is none.</summary>
+    /// <param name="context">Where to register.</param>
+    /// <param name="diagnostic">What it fixes.</param>
+    /// <param name="edit">Returns the title of the fix and the new value; null if it cannot fix a value.</param>
+    public static async Task<bool> TryOfferAsync(
+        CodeFixContext context,
+        Diagnostic diagnostic,
+        Func<string, (string Title, string Text)?> edit
+    )
+    {
+        var project = context.Document.Project;
+        var solution = project.Solution;
+        string? title = null;
+        foreach (var file in project.AdditionalDocuments)
+        {
+            var text = await file.GetTextAsync(context.CancellationToken).ConfigureAwait(false);
+            var changes = new List<TextChange>();
+            foreach (
+                var span in diagnostic.AdditionalLocations.Where(IsInFile).Select(location => location.SourceSpan).Distinct()
+            )
+            {
+                if (
+                    JsonReader.Parse(text.ToString(span)).Root is { Kind: JsonKind.String, Text: { } value }
+                    && edit(value) is { } fixedValue
+                )
+                {
+                    title = fixedValue.Title;
+                    changes.Add(new(span, JsonInsertion.Quoted(fixedValue.Text)));
+                }
+            }
+
+            solution = changes.Count == 0 ? solution : solution.WithAdditionalDocumentText(file.Id, text.WithChanges(changes));
+
+            bool IsInFile(Location location) =>
+                location.Kind == LocationKind.ExternalFile
+                && location.GetLineSpan().Path == file.FilePath
+                && location.SourceSpan.End <= text.Length;
+        }
+
+        if (title is null || !AppSettings.CanChange(project))
+        {
+            return false;
+        }
+
+        context.RegisterCodeFix(CodeAction.Create(title, _ => Task.FromResult(solution), diagnostic.Id), diagnostic);
+        return true;
+    }
+}

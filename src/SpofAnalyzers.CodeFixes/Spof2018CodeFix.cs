@@ -1,0 +1,78 @@
+using Microsoft.CodeAnalysis.Editing;
+using Microsoft.CodeAnalysis.Formatting;
+
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>SPOF2018: guards the read and the write of a cache, so that its outage is a miss.</summary>
+[ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2018CodeFix))]
+public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
+{
+    private const string Title = "Treat a cache failure as a miss";
+
+    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    {
+        if (
+            node.FirstAncestorOrSelf<StatementSyntax>()
+                is not LocalDeclarationStatementSyntax
+                {
+                    Parent: BlockSyntax,
+                    UsingKeyword.RawKind: 0,
+                    Declaration.Variables: [{ Initializer.Value: var value } variable]
+                } read
+            || !IsOnly(value, node)
+            || diagnostic.AdditionalLocations is not [_, var place, ..]
+            || root.FindNode(place.SourceSpan).FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax write
+            || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
+            || model.GetTypeInfo(value, context.CancellationToken).Type
+                is not { Name: not (nameof(Task) or nameof(ValueTask)) } type
+        )
+        {
+            return;
+        }
+
+        var local = variable.Identifier.Text;
+        var typeName = type.ToMinimalDisplayString(model, read.SpanStart).TrimEnd('?');
+        var isNullable = type.IsReferenceType && model.GetNullableContext(read.SpanStart).AnnotationsEnabled();
+        var declaration = Code.Statement($"{typeName}{(isNullable ? "?" : "")} {local} = default;");
+        Offer(context, diagnostic, Title, () =>
+        {
+            var line = StatementSplit.LineEnd(root);
+            var editor = new SyntaxEditor(root, context.Document.Project.Solution.Services);
+            editor.InsertBefore(read, declaration.WithLeadingTrivia(read.GetLeadingTrivia()).WithTrailingTrivia(line));
+            editor.ReplaceNode(read, Guard($"{local} = {value};", "The cache is unavailable, so this is a miss.", read));
+            editor.ReplaceNode(
+                write,
+                Guard(write.ToString(), "The value is cached by a later request.", write)
+                    .WithLeadingTrivia(write.GetLeadingTrivia())
+            );
+            return editor.GetChangedRoot();
+
+            StatementSyntax Guard(string statement, string comment, StatementSyntax old)
+            {
+                var name = Code.FindFreeName("exception", model, old.SpanStart);
+                var filter =
+                    ((CSharpParseOptions)root.SyntaxTree.Options).LanguageVersion >= LanguageVersion.CSharp9
+                        ? $"{name} is not global::System.OperationCanceledException"
+                        : $"!({name} is global::System.OperationCanceledException)";
+                string[] lines =
+                [
+                    "try",
+                    "{",
+                    statement,
+                    "}",
+                    $"catch (global::System.Exception {name}) when ({filter})",
+                    "{",
+                    "// " + comment,
+                    "}",
+                ];
+                return Code.Statement(string.Join(line.ToString(), lines))
+                    .WithTrailingTrivia(old.GetTrailingTrivia())
+                    .WithAdditionalAnnotations(Formatter.Annotation);
+            }
+        });
+    }
+
+    /// <summary>Returns true if a value is the result of the reported call itself, so that its default means a miss.</summary>
+    private static bool IsOnly(ExpressionSyntax value, SyntaxNode name) =>
+        ((value as AwaitExpressionSyntax)?.Expression ?? value) == name.FirstAncestorOrSelf<InvocationExpressionSyntax>();
+}
