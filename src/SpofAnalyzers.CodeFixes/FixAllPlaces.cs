@@ -14,6 +14,12 @@ internal sealed class FixAllPlaces : FixAllProvider
     /// <summary>The key of a fix that is right for the place where it was chosen only. Chosen for all places, it stands for the fix that can be repeated.</summary>
     public const string OnePlace = "one place";
 
+    /// <summary>
+    /// The key of every repeatable fix. It does not name the rule, because <c>dotnet format</c> can take it from a diagnostic of
+    /// another rule of the same provider (SDK 10.0.401).
+    /// </summary>
+    public const string AllPlaces = "all places";
+
     private static readonly FixAllProvider Batch = WellKnownFixAllProviders.BatchFixer;
 
     public static FixAllPlaces Instance { get; } = new();

@@ -51,7 +51,7 @@ internal static class SettingsEdit
             return false;
         }
 
-        context.RegisterCodeFix(CodeAction.Create(title, _ => Task.FromResult(solution), diagnostic.Id), diagnostic);
+        context.RegisterCodeFix(CodeAction.Create(title, _ => Task.FromResult(solution), FixAllPlaces.AllPlaces), diagnostic);
         return true;
     }
 }

@@ -23,15 +23,15 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
             || diagnostic.AdditionalLocations is not [_, var place, ..]
             || root.FindNode(place.SourceSpan).FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax write
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
-            || model.GetTypeInfo(value, context.CancellationToken).Type
-                is not { Name: not (nameof(Task) or nameof(ValueTask)) } type
+            || model.GetDeclaredSymbol(variable, context.CancellationToken)
+                is not ILocalSymbol { Type: { Name: not (nameof(Task) or nameof(ValueTask)) } type }
         )
         {
             return;
         }
 
         var local = variable.Identifier.Text;
-        var typeName = type.ToMinimalDisplayString(model, read.SpanStart).TrimEnd('?');
+        var typeName = type.WithNullableAnnotation(NullableAnnotation.None).ToMinimalDisplayString(model, read.SpanStart);
         var isNullable = type.IsReferenceType && model.GetNullableContext(read.SpanStart).AnnotationsEnabled();
         var declaration = Code.Statement($"{typeName}{(isNullable ? "?" : "")} {local} = default;");
         Offer(context, diagnostic, Title, () =>

@@ -57,7 +57,7 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
             CodeAction.Create(
                 title,
                 _ => Task.FromResult(context.Document.WithSyntaxRoot(changed())),
-                repeatable ? diagnostic.Id : FixAllPlaces.OnePlace
+                repeatable ? FixAllPlaces.AllPlaces : FixAllPlaces.OnePlace
             ),
             diagnostic
         );

@@ -78,5 +78,7 @@ internal sealed partial class StateDefinition
         InsertionContent.ContentOfInsertion(insertion, StateShape.Map, Flow(insertion.Body).Origins, uses)
             is InsertedContent.Memo
                 or InsertedContent.Copy
-        && !insertion.Values.Any(value => StateContainer.ContainerOfType(value.Core().Type ?? owner) is not null);
+        && !insertion.Values.Any(value =>
+            value.Core() is IParameterReferenceOperation || StateContainer.ContainerOfType(value.Core().Type ?? owner) is not null
+        );
 }

@@ -14,7 +14,7 @@ public sealed class FixAllPlacesTests
     [Theory]
     [InlineData("class Broken; class Old; class Old2;", null, "class Broken; class New; class New2;")]
     [InlineData("class Alone; class Old;", FixAllPlaces.OnePlace, "class Alone; class New;")]
-    [InlineData("class Alone; class Old;", "SPOF3006", "class Alone; class New;")]
+    [InlineData("class Alone; class Old;", FixAllPlaces.AllPlaces, "class Alone; class New;")]
     [InlineData("class Broken; class Alone;", null, null)]
     public async Task What_can_be_repeated_is_repeated(string before, string? key, string? after)
     {

@@ -19,6 +19,9 @@ public sealed class Spof1001CodeFixTests
         new FixTest<Spof1001Analyzer, Spof1001CodeFix>("SPOF1001")
         {
             Files = [("appsettings.json", settings, settingsAfter)],
+
+            // A constant is reported at its declaration while the method that uses it is analyzed.
+            CodeFixTestBehaviors = CodeFixTestBehaviors.SkipLocalDiagnosticCheck,
         }.VerifyAsync(before, after);
 
     private static Task DefaultAsync(string before, string after) =>

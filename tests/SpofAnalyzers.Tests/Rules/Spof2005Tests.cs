@@ -47,6 +47,8 @@ public sealed class Spof2005Tests
     [InlineData(
         "const string Text = \"Data Source=orders.db\"; services.AddDbContext<OrdersDb>(o => { o.[|UseSqlite|](Text); });"
     )]
+    [InlineData("services.AddDbContext<OrdersDb>(o => o.[|UseSqlite|](args[0]));")]
+    [InlineData("services.AddDbContext<OrdersDb>(o => o.[|UseSqlite|](builder.Configuration.GetConnectionString(\"Orders\")));")]
     public Task A_database_file_of_a_server_is_reported(string statements) => Rule().VerifyAsync(Program(statements));
 
     [Theory]
@@ -55,8 +57,8 @@ public sealed class Spof2005Tests
     [InlineData("services.AddSingleton(_ => new LiteDatabase(\":memory:\"));")]
     [InlineData("services.AddSingleton(_ => new LiteDatabase(\"Filename=:temp:\"));")]
     [InlineData("services.AddSingleton(_ => new LiteDatabase(new MemoryStream()));")]
-    [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlite(args[0]));")]
-    [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlite(builder.Configuration.GetConnectionString(\"Orders\")));")]
+    [InlineData("services.AddSingleton(_ => new LiteDatabase(args[0]));")]
+    [InlineData("services.AddDbContext<OrdersDb>(o => o.UseSqlite(\"Data Source=places.db;Mode=ReadOnly\"));")]
     [InlineData(
         "services.AddDbContext<OrdersDb>(o => { if (args[0] == \"pg\") { o.UseNpgsql(args[1]); } else { o.UseSqlite(\"Data Source=orders.db\"); } });"
     )]

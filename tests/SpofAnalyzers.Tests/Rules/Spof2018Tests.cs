@@ -29,20 +29,22 @@ public sealed class Spof2018Tests
             """
         );
 
-    [Fact]
-    public Task The_fix_guards_the_read_and_the_write() =>
+    [Theory]
+    [InlineData("var", "cache.[|GetStringAsync|]", "cache.GetStringAsync")]
+    [InlineData("string", "redis.[|StringGetAsync|]", "redis.StringGetAsync")]
+    public Task The_fix_guards_the_read_and_the_write_and_keeps_the_type(string type, string markedRead, string read) =>
         FixAsync(
-            """
-                    var name = await cache.[|GetStringAsync|](id);
+            $$"""
+                    {{type}} name = await {{markedRead}}(id);
                     if (name is not null) { return name; }
                     name = await register.FindAsync(id);
                     await cache.SetStringAsync(id, name);
             """,
-            """
+            $$"""
                     string name = default;
                     try
                     {
-                        name = await cache.GetStringAsync(id);
+                        name = await {{read}}(id);
                     }
                     catch (Exception exception) when (exception is not OperationCanceledException)
                     {
@@ -82,7 +84,7 @@ public sealed class Spof2018Tests
                 interface IRegister { Task<string> FindAsync(string id); }
                 class Ships
                 {
-                    public async Task<string> Name(string id, IDistributedCache cache, IRegister register)
+                    public async Task<string> Name(string id, IDistributedCache cache, StackExchange.Redis.IDatabase redis, IRegister register)
                     {
                 {{body}}
                         return name;

@@ -86,7 +86,10 @@ public sealed class Spof3015Tests
     [Fact]
     public Task The_fix_adds_the_standard_handler()
     {
-        return new FixTest<FactRulesAnalyzer, Spof3001CodeFix>("SPOF3015").VerifyAsync(
+        return new FixTest<FactRulesAnalyzer, Spof3001CodeFix>("SPOF3015")
+        {
+            CodeActionEquivalenceKey = FixAllPlaces.AllPlaces,
+        }.VerifyAsync(
             Program("[|AddHttpClient<Berths>|]", ""),
             Program("AddHttpClient<Berths>", ".AddStandardResilienceHandler()")
         );

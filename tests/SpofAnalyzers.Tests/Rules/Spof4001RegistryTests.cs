@@ -11,7 +11,7 @@ public sealed class Spof4001RegistryTests
     [InlineData(false, "public WebSocket Join(string user) => _sockets.GetOrAdd(user, _ => new ClientWebSocket());")]
     public async Task A_registry_of_connected_clients_is_a_warning_and_a_pool_is_not(bool isWarning, string insertion)
     {
-        var found = await new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF4001" }.RunAsync(
+        var found = await new RuleTest { Analyzer = new Spof4001Analyzer(), Rule = "SPOF4001" }.RunAsync(
             $$"""
             using System.Collections.Concurrent;
             using System.Net.WebSockets;

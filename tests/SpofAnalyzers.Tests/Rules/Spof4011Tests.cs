@@ -98,10 +98,16 @@ public sealed class Spof4011Tests
     public Task A_member_that_makes_another_path_is_not(string member, string path) =>
         Test.VerifyAsync(Program($"File.WriteAllText({path}, \"\");", members: member));
 
-    [Fact]
-    public Task What_is_never_read_again_is_not() =>
+    [Theory]
+    [InlineData(false, "string")]
+    [InlineData(true, "IFormFile")]
+    public Task A_file_that_is_never_read_again_counts_only_if_users_upload_files(bool isReported, string input) =>
         Test.VerifyAsync(
-            Program("File.WriteAllText(Path.Combine(environment.ContentRootPath, \"orders.csv\"), file.FileName);", read: "")
+            isReported,
+            $$"""
+            var app = WebApplication.Create(args);
+            app.MapPost("/", ({{input}} data) => File.[|WriteAllText|](Path.Combine(AppContext.BaseDirectory, "orders.csv"), $"{data}"));
+            """
         );
 
     [Fact]

@@ -44,7 +44,13 @@ internal sealed class Spof2003() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Calls => ["AddSqlServer", "AddNpgsql"];
 
-    public override IEnumerable<string> GetModeledCalls(LibraryModels models) => models.ContextProviders;
+    /// <summary>Returns the providers that have <c>EnableRetryOnFailure</c>. Those for Azure retry by default.</summary>
+    public override IEnumerable<string> GetModeledCalls(LibraryModels models) =>
+        from name in models.ContextProviders
+        let server = models.MethodsNamed(name)[0].Server
+        where server == Server.SqlServer || server == Server.PostgreSql || server == Server.MySql
+        where !name.StartsWith("UseAzure", StringComparison.Ordinal)
+        select name;
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
