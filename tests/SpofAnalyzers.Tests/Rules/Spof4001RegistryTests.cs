@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis;
-using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.Rules;
