@@ -107,7 +107,7 @@ internal static class PrecisionPage
         page.Append(
             "\n## Places in public code\n\nPlaces of public repositories, retyped as small programs with names of our own (`tests/SpofAnalyzers.Corpus/Places`); every rule reads each of them. *Wanted*: an engineer on"
                 + " call would want the warning.\n*False* and *missed* are counted for warnings, as the rules first read the places and after they were mended. What only informs is no alarm.\n"
-                + "A warning of another rule at a place was judged after the run, so only the ten places of a rule are a first try.\n\n"
+                + "A warning of another rule at a place was reviewed after the run, so only the ten places of a rule are a first try.\n\n"
                 + "| rule | places | wanted | false at first | missed at first | false now | missed now |\n|---|---|---|---|---|---|---|\n"
         );
         foreach (var rule in AllRules.ById.Keys)
