@@ -9,7 +9,8 @@ namespace SpofAnalyzers.CodeFixes;
 /// </summary>
 /// <param name="settings">Text of <c>appsettings.json</c>; null where there is none.</param>
 /// <param name="canChange">True when the file can be written.</param>
-internal sealed class AddressMoves(SourceText? settings, bool canChange)
+/// <param name="reservedKeys">Keys that must not be used, because another file or another spelling sets them.</param>
+internal sealed class AddressMoves(SourceText? settings, bool canChange, IEnumerable<string> reservedKeys)
 {
     public const string Move = "Move the address to appsettings.json";
 
@@ -18,7 +19,9 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange)
     /// <summary>First labels of hosts that say nothing about the service.</summary>
     private static readonly string[] PlainLabels = ["www", "api", "app", "rest", "grpc", "services"];
 
-    private readonly Dictionary<string, string> _defaults = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, string> _defaults = reservedKeys
+        .Distinct(StringComparer.OrdinalIgnoreCase)
+        .ToDictionary(key => key, _ => "", StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The text of the file with all that has moved.</summary>
     public SourceText? Settings { get; private set; } = settings;
@@ -44,9 +47,9 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange)
 
         // A connection string with a password belongs into a secret store, not into a file of the repository.
         var text = literal.Token.ValueText;
-        var (section, name) = (Section(text), Name(host));
+        var (section, name) = (Section(text, diagnostic), Name(host, text));
         var moved =
-            canChange && Settings is not null && !Redaction.LooksSecret(text)
+            canChange && Settings is not null && !MayHoldSecret(text)
                 ? AppSettings.With(Settings, section, name, text, _defaults)
                 : null;
         var kind = moved is null ? Default : Move;
@@ -70,18 +73,34 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange)
         return new(kind, uses.Places.ToDictionary(place => place, place => ConfigurationInScope.ReadOr(key, place, model)), null);
     }
 
-    private static string Section(string text) =>
-        text.IndexOf("://", StringComparison.Ordinal) >= 0 ? "Endpoints"
-        : text.IndexOf('=') >= 0 ? "ConnectionStrings"
-        : "Hosts";
+    /// <summary>Any query value can be a key, and so can a long path segment that contains a digit.</summary>
+    private static bool MayHoldSecret(string address) =>
+        Redaction.LooksSecret(address)
+        || address.Contains('?')
+        || address.Split('/').Skip(3).Any(segment => segment.Length >= Redaction.ShortestKey && segment.Any(char.IsDigit));
+
+    private static string Section(string text, Diagnostic diagnostic)
+    {
+        if (text.Contains("://"))
+        {
+            return "Endpoints";
+        }
+
+        return text.Contains('=') || diagnostic.Properties.Contains("dependencyKind", "redis") ? "ConnectionStrings" : "Hosts";
+    }
 
     /// <summary><c>Orders</c> of <c>orders.contoso.com</c>, <c>WarehousePartner</c> of <c>api.warehouse-partner.de</c>.</summary>
-    private static string Name(string host)
+    private static string Name(string host, string text)
     {
         var labels = host.Split('.');
         var label = labels.Length > 2 && Array.IndexOf(PlainLabels, labels[0]) >= 0 ? labels[1] : labels[0];
         var name = string.Concat(KeyWords.SplitIntoWords(label).Select(w => char.ToUpperInvariant(w[0]) + w.Substring(1)));
-        return name.Length == 0 || char.IsDigit(name[0]) ? "Remote" : name;
+        if (name.Length > 0 && !char.IsDigit(name[0]))
+        {
+            return name.TrimEnd("0123456789".ToCharArray());
+        }
+
+        return text.Contains(';') ? "Database" : "Remote";
     }
 }
 

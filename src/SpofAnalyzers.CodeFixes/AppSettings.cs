@@ -16,6 +16,27 @@ internal static class AppSettings
             .OrderBy(d => d.FilePath?.Length ?? 0)
             .FirstOrDefault();
 
+    /// <summary>Returns the keys of the environment files, and the keys that the base file spells with a colon.</summary>
+    public static async Task<List<string>> GetReservedKeysAsync(Project project, CancellationToken cancellationToken)
+    {
+        var keys = new List<string>();
+        foreach (var file in project.AdditionalDocuments.Where(d => d.Name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)))
+        {
+            var text = await file.GetTextAsync(cancellationToken).ConfigureAwait(false);
+            if (JsonReader.Parse(text.ToString()).Root is { Kind: JsonKind.Object } root)
+            {
+                var isBase = file == SettingsOfProject(project);
+                keys.AddRange(
+                    isBase
+                        ? root.Members.Select(member => member.Name)
+                        : JsonSettings.Flatten(root).Select(setting => setting.Key)
+                );
+            }
+        }
+
+        return keys;
+    }
+
     /// <summary>False for hosts that write source files only, as <c>dotnet format</c> does: a value that moved to the file would be lost.</summary>
     public static bool CanChange(Project project) =>
         project.Solution.Workspace.CanApplyChange(ApplyChangesKind.ChangeAdditionalDocument);

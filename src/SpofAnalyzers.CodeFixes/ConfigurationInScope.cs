@@ -24,7 +24,7 @@ internal static class ConfigurationInScope
         )
         {
             var type = TypeOf(symbol);
-            if (IsConfiguration(type) && Binds(symbol.Name, node, model))
+            if (IsConfiguration(type) && Binds(symbol.Name, node, model) && RootConfiguration.MayBeIn(symbol, model.Compilation))
             {
                 return symbol.Name;
             }

@@ -52,7 +52,8 @@ internal static class DiscoveryOrder
 
     private static StatementSyntax Statement(string text) => SyntaxFactory.ParseStatement(text);
 
-    private static string FreeName(SyntaxNode at, SemanticModel model)
+    /// <summary>Returns a name for a client builder that no variable of the file has.</summary>
+    public static string FreeName(SyntaxNode at, SemanticModel model)
     {
         const string name = "client";
         var taken = new HashSet<string>(model.LookupSymbols(at.SpanStart).Select(s => s.Name), StringComparer.Ordinal);

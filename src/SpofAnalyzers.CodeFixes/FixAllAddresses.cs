@@ -58,7 +58,8 @@ internal sealed class FixAllAddresses : FixAllProvider
             AppSettings.SettingsOfProject(project) is { } file
                 ? await file.GetTextAsync(cancellationToken).ConfigureAwait(false)
                 : null,
-            AppSettings.CanChange(project)
+            AppSettings.CanChange(project),
+            await AppSettings.GetReservedKeysAsync(project, cancellationToken).ConfigureAwait(false)
         );
 
     /// <summary>The solution with what has moved to the project's file.</summary>

@@ -29,8 +29,10 @@ internal static class ResilienceCode
         )
         {
             // A chain with one call in each line goes on like that.
-            receiver = receiver.WithTrailingTrivia(before.GetTrailingTrivia());
-            dot = dot.WithLeadingTrivia(last.LeadingTrivia);
+            receiver = receiver.WithTrailingTrivia(before.GetTrailingTrivia().Last());
+            dot = dot.WithLeadingTrivia(
+                last.LeadingTrivia.Reverse().TakeWhile(trivia => trivia.IsKind(SyntaxKind.WhitespaceTrivia))
+            );
         }
 
         var name = SyntaxFactory.MemberAccessExpression(

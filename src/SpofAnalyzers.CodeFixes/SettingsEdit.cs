@@ -17,6 +17,12 @@ internal static class SettingsEdit
         Func<string, (string Title, string Text)?> edit
     )
     {
+        // An option must not be appended to a value that the code continues.
+        if (diagnostic.Properties.ContainsKey("isEmbedded"))
+        {
+            return false;
+        }
+
         var project = context.Document.Project;
         var solution = project.Solution;
         string? title = null;

@@ -10,7 +10,7 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
 
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        if (TextLiteral.LiteralAtDiagnostic(diagnostic, root) is { } literal)
+        if (TextLiteral.LiteralAtDiagnostic(diagnostic, root) is { } literal && !IsShared(literal, root))
         {
             OfferReplacement(context, diagnostic, Title, root, literal, () => literal.With(WithOption(literal.Token.ValueText)));
         }
@@ -29,6 +29,11 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
             await OfferCallbackAsync(context, diagnostic, root, node).ConfigureAwait(false);
         }
     }
+
+    /// <summary>Returns true if the literal is the value of a variable that other code reads too.</summary>
+    private static bool IsShared(LiteralExpressionSyntax literal, SyntaxNode root) =>
+        literal.Parent?.Parent is VariableDeclaratorSyntax { Identifier.ValueText: var variable }
+        && root.DescendantNodes().OfType<IdentifierNameSyntax>().Count(name => name.Identifier.ValueText == variable) > 1;
 
     private static string WithOption(string configuration) =>
         TextLiteral.Without(configuration, ',', "abortConnect").TrimEnd(',', ' ') + ",abortConnect=false";

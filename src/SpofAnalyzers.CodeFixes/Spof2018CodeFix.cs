@@ -20,11 +20,15 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
                     Declaration.Variables: [{ Initializer.Value: var value } variable]
                 } read
             || !IsOnly(value, node)
-            || diagnostic.AdditionalLocations is not [_, var place, ..]
+            || diagnostic.AdditionalLocations is not [var source, var place, ..]
             || root.FindNode(place.SourceSpan).FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax write
+            || !IsOnly(write.Expression, root.FindNode(place.SourceSpan))
+            || write.Span.Contains(source.SourceSpan)
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
             || model.GetDeclaredSymbol(variable, context.CancellationToken)
                 is not ILocalSymbol { Type: { Name: not (nameof(Task) or nameof(ValueTask)) } type }
+            || type is IArrayTypeSymbol { ElementType.SpecialType: not SpecialType.System_Byte }
+            || !CanGuard(value, write.Expression, model)
         )
         {
             return;
@@ -70,6 +74,31 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
                     .WithAdditionalAnnotations(Formatter.Annotation);
             }
         });
+    }
+
+    /// <summary>Returns true if the guards would hide only failures of the cache, and no other use of the cache would remain unguarded.</summary>
+    private static bool CanGuard(ExpressionSyntax read, ExpressionSyntax write, SemanticModel model)
+    {
+        var hasSideEffects = read.DescendantNodes()
+            .Concat(write.DescendantNodes())
+            .Any(node =>
+                node
+                    is AwaitExpressionSyntax
+                        or DeclarationExpressionSyntax
+                        or SingleVariableDesignationSyntax
+                        or AssignmentExpressionSyntax { Parent: not InitializerExpressionSyntax }
+            );
+        var caches = GetReceiverTypes(read).Take(1).Concat(GetReceiverTypes(write).Take(1)).ToList();
+        var uses = GetReceiverTypes(read.FirstAncestorOrSelf<BlockSyntax>()!)
+            .Count(type => caches.Contains(type, SymbolEqualityComparer.Default));
+        return !hasSideEffects && uses == caches.Count;
+
+        IEnumerable<ITypeSymbol?> GetReceiverTypes(SyntaxNode code) =>
+            code.DescendantNodesAndSelf()
+                .OfType<InvocationExpressionSyntax>()
+                .Select(call => call.Expression)
+                .OfType<MemberAccessExpressionSyntax>()
+                .Select(access => model.GetTypeInfo(access.Expression).Type);
     }
 
     /// <summary>Returns true if a value is the result of the reported call itself, so that its default means a miss.</summary>

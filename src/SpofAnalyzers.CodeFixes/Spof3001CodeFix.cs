@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// SPOF3001 and SPOF3015: adds the standard resilience handler at the end of the registration. It helps against short disturbances; a fallback for the time
-/// when the third party stays away is the owner's to write.
+/// SPOF3001 and SPOF3015: adds the standard resilience handler at the end of the registration. A second action also adds
+/// a fallback strategy that the user must complete.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3001CodeFix))]
 public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
@@ -14,6 +14,7 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
     {
         if (
             diagnostic.Properties.Contains("dependencyKind", "grpc")
+            || diagnostic.Properties.Contains("hasLongTimeout", "true")
             || BuilderChainSyntax.CallOf(node) is not { } registration
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
             || BuilderChainSyntax.LastBuilder(registration, model, context.CancellationToken) is not { } chain
@@ -38,6 +39,19 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
         var title = readsOnly ? Title : Title + " (no retries for unsafe methods)";
         var final = readsOnly ? changed : ResilienceCode.WithImport(changed, model, chain.SpanStart);
         Offer(context, diagnostic, title, () => final);
+
+        var withFallback = FallbackCode.Add(
+            root,
+            registration,
+            b => ResilienceCode.AddStandardHandler(b, readsOnly),
+            model,
+            context.CancellationToken
+        );
+        if (diagnostic.Id == "SPOF3001" && withFallback is not null)
+        {
+            var imported = readsOnly ? withFallback : ResilienceCode.WithImport(withFallback, model, chain.SpanStart);
+            Offer(context, diagnostic, Title + " and a fallback to complete", () => imported, repeatable: false);
+        }
     }
 
     private static SyntaxNode? Changed(

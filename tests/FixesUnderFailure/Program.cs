@@ -12,6 +12,7 @@ var app = args[0] switch
     nameof(RedisWithSentinels) => RedisWithSentinels.CreateApp(builder),
     nameof(CacheAside) => CacheAside.CreateApp(builder),
     nameof(CacheAsideAsString) => CacheAsideAsString.CreateApp(builder),
+    nameof(CartsInMemory) => CartsInMemory.CreateApp(builder),
     nameof(WorkQueue) => WorkQueue.CreateApp(builder),
     nameof(InternalService) => InternalService.CreateApp(builder),
     nameof(ThirdParty) => ThirdParty.CreateApp(builder),

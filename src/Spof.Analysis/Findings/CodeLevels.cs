@@ -30,6 +30,7 @@ internal sealed class CodeLevels(SystemModel system)
     private string? WhyMinor(CodeFinding finding) =>
         finding.RuleId switch
         {
+            _ when finding.Mitigation is { } mitigation => mitigation,
             "SPOF3001" or "SPOF3015" when _callers[finding.NodeId].ToArray() is [EntryKind.Background] =>
                 "only background work calls it",
             "SPOF2006" when SideFolders.PurposeOf(finding.Evidence[0].At.Path) == Purpose.Example =>

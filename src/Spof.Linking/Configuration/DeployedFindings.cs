@@ -156,9 +156,9 @@ internal static class DeployedFindings
             path = path is null ? null : ConnectionKeywords.Read(text)?.First("datasource", "filename") ?? path;
         }
 
-        if (said is not null && IsCuredByDeployment(said, path, run) && !said.Properties.ContainsKey(CodeFinding.LevelStated))
+        if (said is not null)
         {
-            said = said with { Level = FindingLevel.Note };
+            said = said with { Mitigation = FindMitigation(said, path, run) };
         }
 
         return
@@ -180,11 +180,32 @@ internal static class DeployedFindings
             : said;
     }
 
-    /// <summary>Returns true if a persistent volume holds the files, or if the only instance of a hub needs no backplane.</summary>
-    private static bool IsCuredByDeployment(CodeFinding finding, string? path, RunningProgram run) =>
-        path is not null
-            ? VolumesAt(path, run.Workload).Any()
-            : finding.RuleId == "SPOF4005" && run.Graph.Find(run.Workload.Id)?.Instances.Max == 1;
+    /// <summary>Returns the reason why the deployment removes the risk of a finding, or null.</summary>
+    private static string? FindMitigation(CodeFinding finding, string? path, RunningProgram run)
+    {
+        if (path is null)
+        {
+            var isSingleHub = finding.RuleId == "SPOF4005" && run.Graph.Find(run.Workload.Id)?.Instances.Max == 1;
+            return isSingleHub ? "a single instance needs no backplane" : null;
+        }
+
+        var candidates = VolumesAt(path, run.Workload).ToList();
+        var volume = run.Workload.Volumes.FirstOrDefault(v =>
+            candidates.Contains(v.Name)
+            && v.MountPath is { } mount
+            && (path.StartsWith('/') || path.StartsWith('~') || EndsWithFolderOf(mount, path))
+        );
+        return volume is null ? null : $"the files are on the persistent volume at {volume.MountPath}";
+    }
+
+    /// <summary>Returns true if a mount path ends with the leading folders of a relative path, as <c>/app/data</c> does for <c>data/shop.db</c>.</summary>
+    private static bool EndsWithFolderOf(string mount, string relativePath)
+    {
+        var segments = relativePath.Split('/', '\\').Where(segment => segment is not ("" or ".")).ToArray();
+        return Enumerable
+            .Range(1, segments.Length)
+            .Any(count => mount.TrimEnd('/').EndsWith("/" + string.Join('/', segments[..count]), StringComparison.Ordinal));
+    }
 
     /// <summary>False where no volume that all instances see can hold the path.</summary>
     private static bool MayShare(string path, Component[] peers, RunningProgram run) =>

@@ -405,6 +405,10 @@ public sealed record CodeFinding(
     [JsonIgnore]
     public bool IsUnprobed { get; init; }
 
+    /// <summary>The reason why the deployment removes the risk, as a clause; null if it does not.</summary>
+    [JsonIgnore]
+    public string? Mitigation { get; init; }
+
     /// <summary>The risk acceptance that is declared in code; null if there is none.</summary>
     public StatedAcceptance? Stated { get; init; }
 }

@@ -55,6 +55,11 @@ internal sealed class CallSurroundings(FactContext context, CancellationToken ca
     public bool MayAlwaysBeHandled(IOperation call, Failure failure) =>
         ContextsOfCall(call, failure).All(path => path.Outcome is CallOutcome.Substitutes or CallOutcome.Unknown);
 
+    /// <summary>Returns true if no path of callers catches or retries the failure of a call.</summary>
+    public bool IsNeverHandled(IOperation call) =>
+        ContextsOfCall(call, Failure.Usual)
+            .All(path => path is { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false, Failed: [] });
+
     /// <summary>The calls that must have failed before this one is made; empty when they are not known, null when there are none.</summary>
     private IReadOnlyList<Location>? FirstsOf(CallContext made, Location self)
     {

@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Connections;
 /// <summary>What is known of the value of an address, and what its hosts are.</summary>
 internal static class ConnectionValues
 {
-    /// <summary>The connection strings that are known: the literal, or what the evidence environments give to the key.</summary>
+    /// <summary>The connection strings that are known: the literal, the values of the key in the analyzed environments, or the default of a key that no file sets.</summary>
     public static IEnumerable<(string Text, ConfigurationValue? Source)> KnownConnectionStrings(
         AddressFact address,
         FactContext context
@@ -11,6 +11,8 @@ internal static class ConnectionValues
         address switch
         {
             { Source: AddressSource.Literal, Text: { } text, IsPartial: false } => [(text, null)],
+            { Source: AddressSource.ConfigurationKey, Key: { } key, Text: { } fallback, IsPartial: false }
+                when !context.Configuration.HasKey(other => ConfigurationKey.AreEqual(other, key)) => [(fallback, null)],
             { Source: AddressSource.ConfigurationKey, Key: { } key } => context
                 .Configuration.Lookup(key)
                 .Select(v => (v.Value, (ConfigurationValue?)v)),

@@ -111,6 +111,30 @@ internal static class PipelineReader
         && type.Name.StartsWith("ResiliencePipelineBuilder", StringComparison.Ordinal)
         && type.IsInNamespace("Polly");
 
+    /// <summary>Returns true if the fallback action only throws, or only returns the failure that it was called for.</summary>
+    private static bool IsUnfinishedFallback(IInvocationOperation addFallback)
+    {
+        if (
+            addFallback.Arguments.Argument("options") is not { } options
+            || ObjectSettings.SettingsOfObject(options)["FallbackAction"] is not { } action
+            || ObjectSettings.Lambda(action) is not { Body.Operations: [var statement, ..] }
+        )
+        {
+            return false;
+        }
+
+        var result = (statement as IReturnOperation)?.ReturnedValue ?? statement;
+        var wrapped = result?.Core() switch
+        {
+            IObjectCreationOperation { Arguments: [var argument] } => argument.Value,
+            IInvocationOperation { TargetMethod.Name: "FromResult", Arguments: [var argument] } => argument.Value,
+            _ => result,
+        };
+        return wrapped?.Core()
+            is IThrowOperation
+                or IPropertyReferenceOperation { Property.Name: "Outcome", Instance: IParameterReferenceOperation };
+    }
+
     private static ResilienceFact Strategy(
         IInvocationOperation invocation,
         FactContext context,
@@ -126,6 +150,7 @@ internal static class PipelineReader
             "AddRetry" or "AddRetryWithBudget" => Retry(invocation),
             "AddTimeout" => ResilienceCombination.TimeLimit(Timeout(invocation)),
             "AddCircuitBreaker" => ResilienceCombination.Present with { HasCircuitBreaker = true },
+            "AddFallback" when IsUnfinishedFallback(invocation) => ResilienceFact.Nothing,
             "AddFallback" => ResilienceCombination.Present with { HasFallback = true },
             "AddHedging" => ResilienceCombination.Present with { HasHedging = true },
             "AddRateLimiter" or "AddConcurrencyLimiter" => ResilienceCombination.Present,

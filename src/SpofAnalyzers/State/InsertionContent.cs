@@ -40,6 +40,11 @@ internal static class InsertionContent
             return value.Direct.Count > 0 ? InsertedContent.Original : InsertedContent.None;
         }
 
+        if (key.IsExternal && ReturnsBlankEntry(use))
+        {
+            return InsertedContent.Original;
+        }
+
         if (use.Kind == ContainerOperation.GetOrAdd && use.Values.Any(IsFunction))
         {
             // A factory that calls something is a computation; one that only wraps what the caller brought is not.
@@ -70,6 +75,18 @@ internal static class InsertionContent
             ? InsertedContent.Original
             : InsertedContent.None;
     }
+
+    /// <summary>
+    /// Returns true for <c>return map.GetOrAdd(key, _ => new Cart())</c>. The factory computes nothing from the key, so the entry
+    /// exists only for callers to fill.
+    /// </summary>
+    public static bool ReturnsBlankEntry(StateUse use) =>
+        use is { Kind: ContainerOperation.GetOrAdd, Values: [var factory] }
+        && use.Site.User() is IReturnOperation
+        && ObjectSettings.Lambda(factory) is { } lambda
+        && SourceBodies.Returned(lambda.Body).ToList() is [var entry]
+        && entry.Core()
+            is IObjectCreationOperation { Arguments: [], Initializer: null, Type.DeclaringSyntaxReferences.IsEmpty: false };
 
     /// <summary>The key is read from the value (<c>order.Id</c>), so that the value cannot have been made from it.</summary>
     private static bool IsPartOfValue(StateUse use) =>

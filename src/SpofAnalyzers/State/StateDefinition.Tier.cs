@@ -116,7 +116,9 @@ internal sealed partial class StateDefinition
 
     /// <summary>Filled by <c>GetOrAdd(key, factory)</c>: the form of a memo, whatever the factory wraps.</summary>
     private static bool IsFactory(StateUse use) =>
-        use is { Kind: ContainerOperation.GetOrAdd, IsNested: false } && use.Values.Any(InsertionContent.IsFunction);
+        use is { Kind: ContainerOperation.GetOrAdd, IsNested: false }
+        && use.Values.Any(InsertionContent.IsFunction)
+        && !InsertionContent.ReturnsBlankEntry(use);
 
     private static bool IsIdentity(ITypeSymbol key)
     {

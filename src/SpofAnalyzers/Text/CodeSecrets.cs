@@ -11,6 +11,7 @@ internal static class CodeSecrets
         "password",
         "passwd",
         "pwd",
+        "psw",
         "token",
         "apikey",
         "secret",

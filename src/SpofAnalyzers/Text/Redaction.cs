@@ -15,6 +15,7 @@ internal static class Redaction
         "passwd",
         "passphrase",
         "pwd",
+        "psw",
         "pass",
         "secret",
         "secrets",

@@ -90,13 +90,25 @@ public sealed class InstanceTests
     }
 
     [Theory]
-    [InlineData(2, "", FindingLevel.Warning)]
-    [InlineData(1, Claim, FindingLevel.Note)]
-    public async Task Instances_without_a_common_volume_have_a_database_file_each(int replicas, string pod, FindingLevel level)
+    [InlineData(2, "", "/v/loans.db", FindingLevel.Warning)]
+    [InlineData(1, Claim, "/v/loans.db", FindingLevel.Note)]
+    [InlineData(1, Claim, "v/loans.db", FindingLevel.Note)]
+    [InlineData(1, Claim, "loans.db", FindingLevel.Warning)]
+    public async Task A_database_file_is_a_warning_unless_it_is_on_a_volume(
+        int replicas,
+        string pod,
+        string file,
+        FindingLevel level
+    )
     {
         var system = new SmallSystem()
             .Imports("desk", "Microsoft.EntityFrameworkCore")
-            .Deploy("desk", replicas, Variable("Loans", "Data Source=/v/loans.db"), pod)
+            .Deploy(
+                "desk",
+                replicas,
+                Variable("Loans", "Data Source=" + file) + ", volumeMounts: [{ name: v, mountPath: /v }]",
+                pod
+            )
             .Program(
                 "desk",
                 """builder.Services.AddDbContext<Loans>(o => o.UseSqlite(builder.Configuration["Loans"]));""",

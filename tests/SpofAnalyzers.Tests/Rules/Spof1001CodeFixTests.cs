@@ -54,6 +54,40 @@ public sealed class Spof1001CodeFixTests
             after
         );
 
+    [Theory]
+    [InlineData("https://orders.shop.com/v1?code=abc")]
+    [InlineData("https://orders.shop.com/hooks/k3abcdefgh11")]
+    public Task An_address_that_may_hold_a_key_stays_in_the_code(string address) =>
+        MoveAsync(Program($"[|\"{address}\"|]"), Program($"configuration[\"Endpoints:Orders\"] ?? \"{address}\""), "{}", "{}");
+
+    [Theory]
+    [InlineData("{ \"Endpoints:Orders\": \"x\" }", "{}")]
+    [InlineData("{ \"A\": 1 }", "{ \"Endpoints\": { \"Orders\": \"x\" } }")]
+    public Task A_key_of_another_file_or_spelling_is_not_reused(string settings, string production) =>
+        new FixTest<Spof1001Analyzer, Spof1001CodeFix>("SPOF1001")
+        {
+            Files =
+            [
+                (
+                    "appsettings.json",
+                    settings,
+                    settings[..^2] + ", \"Endpoints\": { \"Orders2\": \"https://orders.shop.com\" } }"
+                ),
+                ("appsettings.Production.json", production, production),
+            ],
+        }.VerifyAsync(Program("[|\"https://orders.shop.com\"|]"), Program("configuration[\"Endpoints:Orders2\"]!"));
+
+    [Theory]
+    [InlineData("IConfiguration c; Orders(IConfiguration root) { c = root.GetSection(\"Mail\"); }", "")]
+    [InlineData("IConfiguration c; Orders(IConfiguration root) { Get(null); c = root; }", "")]
+    [InlineData("Task Run(IConfiguration root) => Get(null, root.GetSection(\"Mail\"));", ", IConfiguration c")]
+    public Task A_section_or_an_unset_field_is_not_read(string members, string parameter)
+    {
+        var program =
+            $"class Orders {{ {members} Task Get(HttpClient http{parameter}) => http.GetAsync([|\"https://orders.shop.com\"|]); }}";
+        return DefaultAsync(program, program);
+    }
+
     [Fact]
     public Task A_name_that_is_taken_gets_a_number() =>
         MoveAsync(
@@ -197,7 +231,7 @@ public sealed class Spof1001CodeFixTests
     [InlineData("{ }", "Orders")]
     public async Task A_host_that_writes_source_only_keeps_the_address_as_the_default(string settings, string name)
     {
-        var moves = new AddressMoves(Microsoft.CodeAnalysis.Text.SourceText.From(settings), canChange: false);
+        var moves = new AddressMoves(Microsoft.CodeAnalysis.Text.SourceText.From(settings), canChange: false, reservedKeys: []);
         var tree = Microsoft.CodeAnalysis.CSharp.CSharpSyntaxTree.ParseText(
             RuleTest.Usings.Replace("global ", "", StringComparison.Ordinal) + "\n" + Program("\"https://orders.shop.com\""),
             cancellationToken: TestContext.Current.CancellationToken

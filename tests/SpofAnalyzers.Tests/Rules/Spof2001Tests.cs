@@ -110,7 +110,7 @@ public sealed class Spof2001Tests
 
     [Fact]
     public Task A_key_without_a_value_is_unknown() =>
-        Rule().VerifyAsync(Program("UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\") ?? \"Host=pg01.corp\")"));
+        Rule().VerifyAsync(Program("UseNpgsql(builder.Configuration.GetConnectionString(\"Orders\"))"));
 
     [Fact]
     public Task A_bound_options_class_leads_to_the_file() =>

@@ -172,6 +172,20 @@ public sealed class Spof2008Tests
     }
 
     [Fact]
+    public Task The_fix_leaves_a_setting_that_is_only_the_host()
+    {
+        const string Address = "$\"{builder.Configuration[\"Host\"]}:6379\"";
+        const string Settings = """{ "Host": "redis" }""";
+        return new FixTest<DefaultRulesAnalyzer, Spof2008CodeFix>("SPOF2008")
+        {
+            Files = [("appsettings.json", Settings, Settings)],
+        }.VerifyAsync(
+            Program($"ConnectionMultiplexer.[|Connect|]({Address});"),
+            Program($"ConnectionMultiplexer.Connect({Address}, options => options.AbortOnConnectFail = false);")
+        );
+    }
+
+    [Fact]
     public Task The_fix_edits_the_setting_that_the_code_reads()
     {
         const string Code = "ConnectionMultiplexer.[|Connect|](builder.Configuration.GetConnectionString(\"Redis\")!);";

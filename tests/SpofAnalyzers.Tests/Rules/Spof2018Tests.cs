@@ -73,6 +73,23 @@ public sealed class Spof2018Tests
         return FixAsync(Body, Body);
     }
 
+    [Theory]
+    [InlineData("id", "await cache.SetStringAsync(id, name = await register.FindAsync(id));")]
+    [InlineData(
+        "id",
+        "name = await register.FindAsync(id); await Task.WhenAll(cache.SetStringAsync(id, name), register.FindAsync(id));"
+    )]
+    [InlineData("id", "name = await register.FindAsync(id); await cache.SetStringAsync(id, name); await cache.RefreshAsync(id);")]
+    [InlineData(
+        "int.TryParse(id, out var n) ? id : \"\"",
+        "name = await register.FindAsync(id + n); await cache.SetStringAsync(id, name);"
+    )]
+    public Task No_fix_is_offered_unless_two_guards_cover_exactly_the_cache(string key, string miss)
+    {
+        var body = $"var name = await cache.[|GetStringAsync|]({key}); if (name is null) {{ {miss} }}";
+        return FixAsync(body, body);
+    }
+
     private static Task FixAsync(string before, string after)
     {
         return new FixTest<DefaultRulesAnalyzer, Spof2018CodeFix>("SPOF2018").VerifyAsync(Program(before), Program(after));

@@ -43,6 +43,14 @@ public sealed class Spof3001FixTests
         );
 
     [Fact]
+    public Task No_fix_is_offered_for_a_timeout_that_the_handler_would_shorten()
+    {
+        const string Registration =
+            "builder.Services.[|AddHttpClient<Stripe>|](c => { c.BaseAddress = new Uri(\"https://api.stripe.com\"); c.Timeout = TimeSpan.FromMinutes(10); });";
+        return VerifyAsync(Registration, Registration);
+    }
+
+    [Fact]
     public Task It_comes_last_in_a_chain_of_several_lines() =>
         VerifyAsync(
             """

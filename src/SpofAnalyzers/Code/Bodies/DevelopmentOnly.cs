@@ -151,7 +151,7 @@ internal static class DevelopmentOnly
     }
 
     /// <summary>True inside of <c>#if DEBUG</c> … <c>#endif</c> or its <c>#else</c> counterpart <c>#if !DEBUG … #else</c>.</summary>
-    private static bool IsUnderDebugDirective(SyntaxNode node)
+    public static bool IsUnderDebugDirective(SyntaxNode node)
     {
         var root = node.SyntaxTree.GetRoot();
         if (!root.ContainsDirectives)

@@ -25,6 +25,9 @@ internal sealed record AddressFact
     /// <summary>True when <see cref="Text"/> is only the constant start of what the code builds.</summary>
     public bool IsPartial { get; init; }
 
+    /// <summary>True when the value of <see cref="Key"/> is only a part of the address, such as the host before a constant port.</summary>
+    public bool IsEmbedded { get; init; }
+
     /// <summary>True when a connection string builder was given the value, and may change what it says besides the server.</summary>
     public bool IsThroughBuilder { get; init; }
 

@@ -88,7 +88,12 @@ internal sealed partial class AddressWalk
             return fact with { IsPartial = true }; // The default of the setting names the host, whatever path follows.
         }
 
-        return fact.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable ? fact with { Text = null }
+        return fact.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable
+                ? fact with
+                {
+                    Text = null,
+                    IsEmbedded = true,
+                }
             : fact is { Source: AddressSource.Literal, Text: { } text } ? Literal(head + text, whole) with { IsPartial = true }
             : head.Length > 0 ? Unknown("only the start of the string is constant", whole)
             : fact;

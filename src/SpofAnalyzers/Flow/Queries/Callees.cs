@@ -45,7 +45,7 @@ internal sealed class Callees
             }
 
             var type = _implementations.GetOrAdd(contract.OriginalDefinition, _ =>
-                FindOnlyImplementation(contract, cancellationToken)
+                FindImplementations(contract, cancellationToken) is [var only] ? only : null
             );
             target = type?.FindImplementationForInterfaceMember(method.ConstructedFrom) as IMethodSymbol;
         }
@@ -91,17 +91,17 @@ internal sealed class Callees
     public static IEnumerable<IInvocationOperation> GetCalls(IOperation code) =>
         code.DescendantsAndSelf().OfType<IInvocationOperation>();
 
-    private INamedTypeSymbol? FindOnlyImplementation(INamedTypeSymbol contract, CancellationToken cancellationToken)
-    {
-        var declarations = _context
+    /// <summary>Returns the types in source that list the interface among their base types.</summary>
+    public List<INamedTypeSymbol> FindImplementations(INamedTypeSymbol contract, CancellationToken cancellationToken) =>
+        _context
             .Sources.ThatMayName(contract)
             .SelectMany(c => c.SyntaxTrees)
             .SelectMany(t => NameMentions.MentionsOfName(contract.Name, t, cancellationToken))
             .Select(m => (m.Parent as BaseTypeSyntax)?.Parent?.Parent)
             .OfType<TypeDeclarationSyntax>()
+            .Select(declaration => _context.Model(declaration.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken))
+            .OfType<INamedTypeSymbol>()
             .ToList();
-        return declarations is [var only] ? _context.Model(only.SyntaxTree).GetDeclaredSymbol(only, cancellationToken) : null;
-    }
 
     private static IMethodSymbol?[] GetAccessors(IPropertyReferenceOperation use) =>
         use.Parent switch

@@ -51,6 +51,7 @@ internal static class RuleCatalogue
         new Spof3013(),
         new Spof3015(),
         new Spof3016(),
+        new Spof3017(),
         // SPOF4xxx in-process state
         new Spof4001(),
         new Spof4001MemoryCache(),

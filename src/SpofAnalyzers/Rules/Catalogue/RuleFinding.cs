@@ -44,6 +44,17 @@ internal sealed record RuleFinding(
     /// <summary>Returns the finding as information, which a default build does not show.</summary>
     public RuleFinding AsInfo() => this with { Severity = DiagnosticSeverity.Info };
 
+    /// <summary>
+    /// Returns the finding as a warning if a settings file supplies its host. For a host in code, SPOF1001 or SPOF1002 already warns.
+    /// </summary>
+    public RuleFinding WarnIfInSettings() =>
+        AdditionalLocations.Any(place => place.Kind == LocationKind.ExternalFile)
+            ? this with
+            {
+                Severity = DiagnosticSeverity.Warning,
+            }
+            : this;
+
     /// <summary>The finding with the other places that show it.</summary>
     public RuleFinding AlsoAt(params Location[] places) => this with { AdditionalLocations = places.ToImmutableArray() };
 

@@ -15,8 +15,12 @@ internal static class HardCodedAddress
         && !sink.IsDefault
         && sink.Address is { Source: AddressSource.Literal, Text: { } text }
         && !IsOverridable(sink.Address.Location)
+        && !IsForDebugBuilds(sink.Address.Location)
             ? OneHost(text, sink)
             : null;
+
+    private static bool IsForDebugBuilds(Location literal) =>
+        literal.SourceTree is { } tree && DevelopmentOnly.IsUnderDebugDirective(tree.GetRoot().FindNode(literal.SourceSpan));
 
     private static ParsedEndpoint? OneHost(string text, EndpointSink sink)
     {

@@ -8,6 +8,8 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Base of the rules about a client that nothing protects. They differ in whom it calls.</summary>
 internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRule(descriptor)
 {
+    private const int StandardTotalTimeoutSeconds = 30;
+
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client;
 
@@ -47,9 +49,14 @@ internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRu
             .With("dependencyKind", client.IsGrpc ? "grpc" : "http")
             .With("clientName", client.Name)
             .With("configKey", call.AddressWith(client).Key)
-            .With("readsOnly", client.Calls.All(c => !c.IsUnsafe) ? "true" : "false");
+            .With("readsOnly", client.Calls.All(c => !c.IsUnsafe) ? "true" : "false")
+            .With("hasLongTimeout", HasLongTimeout(client) ? "true" : "false");
         return IsOpen(client, context) ? finding.AsInfo() : finding;
     }
+
+    /// <summary>Returns true if the code may allow a call more time than the standard handler does.</summary>
+    private static bool HasLongTimeout(ClientFact client) =>
+        client.TimeoutsSet.Count > 0 && client.TimeoutSeconds is not (> 0 and <= StandardTotalTimeoutSeconds);
 
     private static string DescribeAction(ClientFact client) =>
         client.IsGrpc

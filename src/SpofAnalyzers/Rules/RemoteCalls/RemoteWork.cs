@@ -40,9 +40,22 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
     /// <summary>Returns true if an exception of the call leaves its function, outside of development.</summary>
     private bool Fails(IInvocationOperation call) =>
         !DevelopmentOnly.Covers(call)
+        && !MayBeHandledAtAwait(call)
         && !CallProtection.MayBeHandled(call, context, cancellationToken)
         && CallProtection.ProtectionOfCall(call, context, cancellationToken)
             is { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false };
+
+    /// <summary>Returns true for a task that is awaited with <c>SuppressThrowing</c>, or through a local inside a try statement.</summary>
+    private static bool MayBeHandledAtAwait(IInvocationOperation call) =>
+        call.User() switch
+        {
+            IInvocationOperation { TargetMethod.Name: "ConfigureAwait" } wait => wait
+                .Arguments.SelectMany(argument => argument.Descendants())
+                .Any(option => option is IFieldReferenceOperation { Field.Name: "SuppressThrowing" }),
+            IVariableInitializerOperation { Parent: IVariableDeclaratorOperation local } when CallProtection.IsTask(call.Type) =>
+                ValueFlow.FindReads(local.Symbol, call).Any(read => LocalExceptionFlow.GetTryStatements(read).Any()),
+            _ => false,
+        };
 
     /// <summary>True for what the table of libraries knows to need its server. Clients that fetch work wait for theirs.</summary>
     private bool AsksServer(IInvocationOperation call) =>

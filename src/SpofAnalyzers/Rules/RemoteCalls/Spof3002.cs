@@ -50,7 +50,9 @@ internal sealed class Spof3002() : OperationRule(Rule)
                     && !HasSecondProvider(client, call, context, cancellationToken)
                 )
                 {
-                    return About(client, call, destination, client.Location, Fix, "");
+                    // A handler of the client is inside the default handlers, so its fallback would hide failures from their retries.
+                    return About(client, call, destination, client.Location, Fix, "")
+                        .With("canAddFallback", client.Defaults.Resilience.IsPresentOrUnknown ? "false" : "true");
                 }
 
                 if (

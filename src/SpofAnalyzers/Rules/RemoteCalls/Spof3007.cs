@@ -8,6 +8,8 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class Spof3007() : OperationRule(Rule)
 {
+    private const string CommandTimeout = "CommandTimeout";
+
     private const string Fix =
         "Set a timeout that suits the caller. Alternatively, keep the infinite timeout and add a resilience handler that has its own timeout.";
 
@@ -19,13 +21,21 @@ internal sealed class Spof3007() : OperationRule(Rule)
         "Without a timeout, a dependency that hangs also blocks its callers."
     );
 
-    public override IReadOnlyList<string> Assignments => ["Timeout", "MaxTimeout"];
+    public override IReadOnlyList<string> Assignments => ["Timeout", "MaxTimeout", CommandTimeout];
+
+    public override IReadOnlyList<string> Calls => [CommandTimeout, "SetCommandTimeout"];
 
     public override IReadOnlyList<string> Creations => ["TcpClient"];
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation switch
         {
+            _ when DisablesCommandTimeout(operation, context) => Finding(
+                operation.NameLocation(),
+                "Set a command timeout that suits the caller. Zero means no limit.",
+                "This database command",
+                ""
+            ),
             ISimpleAssignmentOperation assignment => OfTimeout(assignment, context, cancellationToken),
             IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Sockets.TcpClient") =>
                 TcpReads.WaitForever(creation)
@@ -35,6 +45,34 @@ internal sealed class Spof3007() : OperationRule(Rule)
                     : null,
             _ => null,
         };
+
+    /// <summary>Returns true for a timeout of zero on a request's command, or on all commands of a context. A migration may run for as long as it needs.</summary>
+    private static bool DisablesCommandTimeout(IOperation operation, FactContext context)
+    {
+        var seconds = operation switch
+        {
+            ISimpleAssignmentOperation
+            {
+                Target: IPropertyReferenceOperation { Property.Name: CommandTimeout, Instance.Type: var type }
+            } assignment
+                when context.IsOrInherits(type, "System.Data.Common.DbCommand") || context.Is(type, "System.Data.IDbCommand") =>
+                assignment.Value,
+            IInvocationOperation { Arguments: [.., var last] } call
+                when call
+                    .TargetMethod.ContainingNamespace.ToDisplayString()
+                    .StartsWith("Microsoft.EntityFrameworkCore", StringComparison.Ordinal) => last.Value,
+            _ => null,
+        };
+        if (seconds?.Core().ConstantNumber() != 0 || DevelopmentOnly.Covers(operation))
+        {
+            return false;
+        }
+
+        var appliesToAllCommands =
+            operation is IInvocationOperation { TargetMethod.Name: CommandTimeout }
+            && !operation.Ancestors().Any(outer => outer is IConditionalOperation);
+        return appliesToAllCommands || CodePhase.IsServing(operation, context);
+    }
 
     private RuleFinding? OfTimeout(
         ISimpleAssignmentOperation assignment,

@@ -52,6 +52,12 @@ internal sealed class Spof3016() : OperationRule(Rule)
     /// <summary>Returns true if other code can assign a new value, for example after a failure.</summary>
     private static bool IsReplaced(ISymbol holder, IOperation lazy, FactContext context, CancellationToken cancellationToken)
     {
+        var references = Callers.Get(context).FindReferences(holder, cancellationToken);
+        if (references.Any(reference => reference.Name.Parent is ArgumentSyntax { RefKindKeyword.Text: "ref" }))
+        {
+            return true;
+        }
+
         var writes = MemberWrites.WritesInCompilation(context);
         return lazy.User() is ICoalesceAssignmentOperation
             ? holder.DeclaredAccessibility != Accessibility.Private

@@ -75,11 +75,17 @@ internal sealed class Spof4001() : FactRule(Rule)
                 .Empty.Add("dependencyKind", "inProcessState")
                 .Add("stateShape", char.ToLowerInvariant(fact.Shape.ToString()[0]) + fact.Shape.ToString().Substring(1))
                 .Add("stateTier", fact.Tier.ToString())
+                .Add("hasSharedCache", fact.Shape == StateShape.Map && HasSharedCache(context) ? "true" : null)
         )
         {
             Replicated = fact is { Tier: StateTier.B, IsOriginal: true } ? (Consequence, null) : null,
         };
     }
+
+    /// <summary>Returns true if the project always registers a server as its distributed cache.</summary>
+    private static bool HasSharedCache(FactContext context) =>
+        DistributedCaches.FindRegistrations(context, CancellationToken.None).Any(call => !DevelopmentOnly.Covers(call))
+        && !CallSearch.Mentions(context, CancellationToken.None, "AddDistributedMemoryCache");
 
     private static bool IsIgnored(StateFact fact, IReadOnlyCollection<string> names) =>
         names.Count > 0

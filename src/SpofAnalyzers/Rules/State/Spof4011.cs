@@ -82,13 +82,32 @@ internal sealed class Spof4011() : OperationRule(Rule)
             path is not null
             && Spof4011Paths.Root(path, context, cancellationToken) is { } root
             && !DevelopmentOnly.Covers(operation)
+            && !IsScratchFile(operation, path, context)
             && CodePhase.GetPhase(operation, context, cancellationToken) != UsePhase.Startup
             && CallSearch.Mentions(context, cancellationToken, Readers)
             ? Finding(operation.NameLocation(), Fix, name, root)
                 .With("dependencyKind", "localDisk")
-                .WithSeveralInstances("each sees only its own files", path: "")
+                .WithSeveralInstances(
+                    "each sees only its own files",
+                    path: Spof4011Paths.GetRelativePath(path, context, cancellationToken)
+                )
             : null;
     }
+
+    /// <summary>Returns true if the file is deleted on close, or later in the same function.</summary>
+    private static bool IsScratchFile(IOperation write, IOperation path, FactContext context) =>
+        write.Descendants().Any(option => option is IFieldReferenceOperation { Field.Name: nameof(FileOptions.DeleteOnClose) })
+        || (
+            path.Core() is ILocalReferenceOperation { Local: var local }
+            && ValueFlow
+                .FindReads(local, write)
+                .Any(read =>
+                    read.Syntax.SpanStart > write.Syntax.Span.End
+                    && read.Parent?.Parent is IInvocationOperation { TargetMethod: { Name: nameof(File.Delete) } delete }
+                    && context.Is(delete.ContainingType, "System.IO.File")
+                    && !read.Ancestors().Any(block => block is ICatchClauseOperation)
+                )
+        );
 
     /// <summary>True when the mode makes or changes a file.</summary>
     private static bool Writes(IObjectCreationOperation stream) =>

@@ -4,7 +4,23 @@ namespace SpofAnalyzers.Rules;
 internal static class Spof4011Paths
 {
     /// <summary>Words of folders and files that may be lost.</summary>
-    private static readonly string[] Passing = ["temp", "tmp", "log", "cache", "thumb", "dump", "trace", "health"];
+    private static readonly string[] Passing =
+    [
+        "temp",
+        "temporary",
+        "tmp",
+        "log",
+        "logging",
+        "logfile",
+        "cache",
+        "cached",
+        "thumb",
+        "thumbnail",
+        "dump",
+        "trace",
+        "health",
+        "healthy",
+    ];
 
     /// <summary>Folders that are named for what is kept.</summary>
     private static readonly string[] Kept = ["uploads", "upload", "App_Data", "wwwroot"];
@@ -30,6 +46,21 @@ internal static class Spof4011Paths
         };
     }
 
+    /// <summary>Returns the constant start of a path, relative to the application's folder. It is empty if no part is constant.</summary>
+    public static string GetRelativePath(IOperation path, FactContext context, CancellationToken cancellationToken)
+    {
+        var folders = ValueFlow
+            .SplitPath(path, context, cancellationToken)!
+            .Select(part =>
+                part is IPropertyReferenceOperation { Property.Name: "WebRootPath" }
+                    ? "wwwroot"
+                    : part.ConstantValue.Value as string
+            )
+            .Where((folder, index) => index > 0 || folder is not null)
+            .TakeWhile(folder => folder is not null);
+        return string.Join("/", folders).TrimStart('/');
+    }
+
     private static bool IsPassing(IOperation part)
     {
         var text = part switch
@@ -41,13 +72,8 @@ internal static class Spof4011Paths
             IParameterReferenceOperation parameter => parameter.Parameter.Name,
             _ => "",
         };
-        return Passing.Any(w =>
-            text.IndexOf(w, StringComparison.OrdinalIgnoreCase) is var at and >= 0 && !IsInsideWord(text, at)
-        );
+        return KeyWords.SplitIntoWords(text).Any(word => Passing.Contains(word.TrimEnd('s')));
     }
-
-    /// <summary>"catalog" and "attempt" are no logs and no temporary files.</summary>
-    private static bool IsInsideWord(string text, int at) => at > 0 && char.IsLetter(text[at - 1]) && char.IsLower(text[at]);
 
     private static bool StartsWithFolder(string path, string folder)
     {

@@ -42,6 +42,11 @@ internal static class ConnectionTexts
         }
             .With("dependencyKind", "database")
             .With("configKey", address.Key);
+        if (address.IsEmbedded)
+        {
+            finding = finding.With("isEmbedded", "true");
+        }
+
         var judged = ConnectionValues
             .KnownConnectionStrings(address, context)
             .Select(v => (v.Text, v.Source, Verdict: use.Judge(rule.Id, v.Text, null)))

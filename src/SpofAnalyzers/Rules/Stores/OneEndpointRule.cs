@@ -3,8 +3,7 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// Base of the rules about clients of a cluster that are told one of its members. The others are learned from a member that answers, so each of
-/// them informs only; the tool sees what stands behind the name.
+/// Base class of the rules about a client that is configured with only one member of a cluster.
 /// </summary>
 internal abstract class OneEndpointRule(DiagnosticDescriptor descriptor) : OperationRule(descriptor)
 {

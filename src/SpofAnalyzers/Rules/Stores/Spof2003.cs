@@ -44,12 +44,12 @@ internal sealed class Spof2003() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Calls => ["AddSqlServer", "AddNpgsql"];
 
-    /// <summary>Returns the providers that have <c>EnableRetryOnFailure</c>. Those for Azure retry by default.</summary>
+    /// <summary>Returns the providers that have <c>EnableRetryOnFailure</c> and do not retry by default.</summary>
     public override IEnumerable<string> GetModeledCalls(LibraryModels models) =>
         from name in models.ContextProviders
-        let server = models.MethodsNamed(name)[0].Server
-        where server == Server.SqlServer || server == Server.PostgreSql || server == Server.MySql
-        where !name.StartsWith("UseAzure", StringComparison.Ordinal)
+        let provider = models.MethodsNamed(name)[0]
+        where provider.Server == Server.SqlServer || provider.Server == Server.PostgreSql || provider.Server == Server.MySql
+        where !provider.Options.Contains(ClientOptions.RetryOnFailure)
         select name;
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)

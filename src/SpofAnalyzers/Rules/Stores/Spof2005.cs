@@ -38,6 +38,7 @@ internal sealed class Spof2005() : OperationRule(Rule)
         if (
             DevelopmentOnly.Covers(operation)
             || SampleProjects.Is(context.Compilation)
+            || (address.IsThroughBuilder && SelectsMemoryMode(operation))
             || IsOneOfSeveral(operation, context.Options.Models, cancellationToken)
             || ((contextType ?? operation.EnclosingSymbol()?.ContainingType) is { } type && DatabaseFile.IsExpendable(type.Name))
         )
@@ -65,7 +66,13 @@ internal sealed class Spof2005() : OperationRule(Rule)
             };
         }
 
-        return finding?.With("clientName", name).WithSeveralInstances("each has its own database file", path: "");
+        var files = ConnectionValues
+            .KnownConnectionStrings(address, context)
+            .Select(value => SqliteText.File(value.Text))
+            .Distinct()
+            .ToList();
+        var path = files is [{ } only] ? only : "";
+        return finding?.With("clientName", name).WithSeveralInstances("each has its own database file", path);
     }
 
     private static (AddressFact Address, bool IsEmbedded)? AddressOf(
@@ -97,6 +104,12 @@ internal sealed class Spof2005() : OperationRule(Rule)
             ? (fact.Address, false)
             : null;
     }
+
+    private static bool SelectsMemoryMode(IOperation connection) =>
+        connection
+            .Root()
+            .Descendants()
+            .Any(mode => mode is IFieldReferenceOperation { Field: { Name: "Memory", ContainingType.Name: "SqliteOpenMode" } });
 
     /// <summary>One arm of a provider switch: the type, or the top-level program, has another provider.</summary>
     private static bool IsOneOfSeveral(IOperation operation, LibraryModels models, CancellationToken cancellationToken)

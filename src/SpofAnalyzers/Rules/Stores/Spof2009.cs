@@ -3,8 +3,7 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2009: a client that knows one endpoint cannot find the others while that one is away. Replicas and cluster members are learned from it
-/// once it has answered, so this informs only; the tool sees what stands behind the name.
+/// SPOF2009: a Redis client has the address of one machine, so it cannot discover the other nodes while that machine is down.
 /// </summary>
 internal sealed class Spof2009() : OperationRule(Rule)
 {
@@ -12,7 +11,7 @@ internal sealed class Spof2009() : OperationRule(Rule)
         "SPOF2009",
         DiagnosticSeverity.Info,
         "Redis client has a single endpoint",
-        "{0} uses the single Redis endpoint '{1}'{2}. While it is down, a new process cannot connect. List the replicas, or use Sentinel ('serviceName').",
+        "{0} has the single endpoint '{1}'{2}. While it is down, a new process cannot connect. List the replicas, or use Sentinel ('serviceName').",
         "A Redis client with a single endpoint depends on that host to discover the others."
     );
 
@@ -49,6 +48,7 @@ internal sealed class Spof2009() : OperationRule(Rule)
                 context
             )
             ?.With("dependencyKind", "cache")
-            .With("clientName", fact.Name);
+            .With("clientName", fact.Name)
+            .WarnIfInSettings();
     }
 }

@@ -30,6 +30,9 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
     protected override string DependencyKind => "broker";
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
+        FindSingleBroker(operation, context, cancellationToken)?.WarnIfInSettings();
+
+    private RuleFinding? FindSingleBroker(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation switch
         {
             IObjectCreationOperation creation => OfRabbit(

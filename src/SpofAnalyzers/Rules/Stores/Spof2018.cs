@@ -18,13 +18,24 @@ internal sealed class Spof2018() : OperationRule(Rule)
     );
 
     private static readonly string[] Caches = ["IDistributedCache", "IDatabase", "IDatabaseAsync"];
-    private static readonly string[] Writing = ["Set", "StringSet"];
+    private static readonly string[] Writing = ["Set", "StringSet", "HashSet"];
 
     public override IReadOnlyList<string> Assemblies =>
         ["StackExchange.Redis", "Microsoft.Extensions.Caching.StackExchangeRedis", "Microsoft.Extensions.Caching.SqlServer"];
 
     public override IReadOnlyList<string> Calls =>
-        ["Get", "GetAsync", "GetString", "GetStringAsync", "StringGet", "StringGetAsync"];
+        [
+            "Get",
+            "GetAsync",
+            "GetString",
+            "GetStringAsync",
+            "StringGet",
+            "StringGetAsync",
+            "HashGet",
+            "HashGetAsync",
+            "HashGetAll",
+            "HashGetAllAsync",
+        ];
 
     public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
         Caches.Append("GetDatabase").Any(TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken).MayMention);
@@ -59,17 +70,14 @@ internal sealed class Spof2018() : OperationRule(Rule)
                     read.TargetMethod.Name,
                     TreeNames.NameOf((InvocationExpressionSyntax)source.Syntax) ?? source.TargetMethod.Name
                 )
-                .AlsoAt([source.NameLocation(), write.NameLocation(), .. FindRegistrations(context, cancellationToken)])
+                .AlsoAt([
+                    source.NameLocation(),
+                    write.NameLocation(),
+                    .. DistributedCaches.FindRegistrations(context, cancellationToken).Select(call => call.NameLocation()),
+                ])
                 .With("dependencyKind", "cache")
             : null;
     }
-
-    /// <summary>Returns the calls that choose the server of the distributed cache.</summary>
-    private static IEnumerable<Location> FindRegistrations(FactContext context, CancellationToken cancellationToken) =>
-        context
-            .Options.Models.SharedConnections.Where(shared => shared.Value.Types.Contains(Caches[0]))
-            .SelectMany(shared => CallSearch.CallsByName(shared.Key, context, cancellationToken))
-            .Select(registration => registration.NameLocation());
 
     private static bool IsOfCache(IInvocationOperation call) => Caches.Contains(call.Receiver()?.Type?.Name);
 

@@ -78,7 +78,7 @@ if (args.Contains("--upgrade"))
 app.MapGet("/tickets", (Desk desk) => desk.Tickets.ToListAsync());
 app.Run();
 
-//# SPOF3007 | first none | now none | The registration of the context has retries and a command timeout of zero
+//# SPOF3007 | first none | The registration of the context has retries and a command timeout of zero
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddStorage(builder.Configuration);
 var app = builder.Build();

@@ -1,0 +1,59 @@
+using Microsoft.CodeAnalysis.FindSymbols;
+
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>Decides whether a JSON copy can replace a shared object.</summary>
+internal static class JsonValues
+{
+    private static readonly string[] Scalars = ["Guid", "DateTimeOffset", "DateOnly", "TimeOnly", "TimeSpan", "Uri"];
+    private static readonly string[] Wrappers = ["Nullable", "IReadOnlyList", "ImmutableArray", "ImmutableList"];
+
+    /// <summary>
+    /// Returns true for scalars, and for positional records and read-only lists of such values. Changes to other objects would no
+    /// longer reach the stored value, or <c>System.Text.Json</c> would lose their data.
+    /// </summary>
+    public static async Task<bool> CanCopyAsync(ITypeSymbol type, Solution solution, CancellationToken cancellationToken)
+    {
+        var records = new HashSet<INamedTypeSymbol>(SymbolEqualityComparer.Default);
+        if (!IsImmutable(type, records))
+        {
+            return false;
+        }
+
+        foreach (var record in records)
+        {
+            var derived = await SymbolFinder
+                .FindDerivedClassesAsync(record, solution, cancellationToken: cancellationToken)
+                .ConfigureAwait(false);
+            if (derived.Any())
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    private static bool IsImmutable(ITypeSymbol type, HashSet<INamedTypeSymbol> records) =>
+        type switch
+        {
+            { TypeKind: TypeKind.Enum } => true,
+            { SpecialType: >= SpecialType.System_Boolean and <= SpecialType.System_String or SpecialType.System_DateTime } =>
+                true,
+            INamedTypeSymbol { IsRecord: true } record => !records.Add(record) || IsPositional(record, records),
+            { DeclaringSyntaxReferences.IsEmpty: false } => false,
+            INamedTypeSymbol { TypeArguments: [var element] } => Wrappers.Contains(type.Name) && IsImmutable(element, records),
+            _ => Scalars.Contains(type.Name),
+        };
+
+    /// <summary>Returns true for a record that consists only of its primary constructor, without attributes or a base record.</summary>
+    private static bool IsPositional(INamedTypeSymbol record, HashSet<INamedTypeSymbol> records) =>
+        record.DeclaringSyntaxReferences is [var only]
+        && only.GetSyntax() is RecordDeclarationSyntax { Members: [], BaseList: null, ParameterList: { } parameters }
+        && parameters.Parameters.All(parameter => parameter.AttributeLists.Count == 0)
+        && record
+            .GetMembers()
+            .OfType<IPropertySymbol>()
+            .Where(property => property.DeclaredAccessibility == Accessibility.Public)
+            .All(property => property.SetMethod is { IsInitOnly: true } && IsImmutable(property.Type, records));
+}

@@ -1,0 +1,124 @@
+using Microsoft.CodeAnalysis.Editing;
+using Microsoft.CodeAnalysis.FindSymbols;
+using Microsoft.CodeAnalysis.Formatting;
+using Microsoft.CodeAnalysis.Operations;
+
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>
+/// SPOF4001: moves a private dictionary to the <c>IDistributedCache</c> that the project registers. The fix is offered only if it
+/// keeps the behavior: each use concerns one key, the values are immutable, and only dependency injection creates the class.
+/// </summary>
+[ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof4001CodeFix))]
+public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
+{
+    private const string Title = "Store the entries in IDistributedCache";
+    private const string CacheNamespace = "Microsoft.Extensions.Caching.Distributed";
+
+    protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
+    {
+        var cancellationToken = context.CancellationToken;
+        if (
+            !diagnostic.Properties.Contains("hasSharedCache", "true")
+            || node is not VariableDeclaratorSyntax { Parent.Parent: FieldDeclarationSyntax declaration } variable
+            || declaration is not { Declaration.Variables.Count: 1, Parent: ClassDeclarationSyntax owner }
+            || await context.Document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false) is not { } model
+            || model.GetDeclaredSymbol(variable, cancellationToken) is not IFieldSymbol field
+            || !IsPlainDictionary(field, variable, model, cancellationToken)
+            || !await CanInjectAsync(field.ContainingType, owner, context).ConfigureAwait(false)
+        )
+        {
+            return;
+        }
+
+        var valueType = ((INamedTypeSymbol)field.Type).TypeArguments[1];
+        if (!await JsonValues.CanCopyAsync(valueType, context.Document.Project.Solution, cancellationToken).ConfigureAwait(false))
+        {
+            return;
+        }
+
+        var accessors = new CacheAccessors(field, model, declaration.SpanStart);
+        var replacements = owner
+            .DescendantNodes()
+            .OfType<IdentifierNameSyntax>()
+            .Where(name => SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(name, cancellationToken).Symbol, field))
+            .Select(name => accessors.Rewrite(GetUse(name, model, cancellationToken)))
+            .ToList();
+        if (replacements.Contains(null))
+        {
+            return;
+        }
+
+        Offer(context, diagnostic, Title, () =>
+        {
+            var editor = new SyntaxEditor(root, context.Document.Project.Solution.Services);
+            foreach (var (use, rewrite) in replacements.Select(r => r!.Value).OrderBy(r => r.Use.Span.Length))
+            {
+                editor.ReplaceNode(use, (current, _) => rewrite(current).WithTriviaFrom(current));
+            }
+
+            editor.ReplaceNode(declaration, accessors.CreateField().WithTriviaFrom(declaration));
+            editor.ReplaceNode(owner, (current, _) => accessors.AddMembers((ClassDeclarationSyntax)current, root));
+            var changed = Imports.With(editor.GetChangedRoot(), model, owner.SpanStart, CacheNamespace, "IDistributedCache");
+            return Imports.With(changed, model, owner.SpanStart, "System.Text.Json", "JsonSerializer");
+        });
+    }
+
+    /// <summary>Returns true for a private dictionary that starts empty, has no comparer, and whose keys have one text form.</summary>
+    private static bool IsPlainDictionary(
+        IFieldSymbol field,
+        VariableDeclaratorSyntax variable,
+        SemanticModel model,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            field is not { IsStatic: false, DeclaredAccessibility: Accessibility.Private }
+            || field.Type is not INamedTypeSymbol { TypeArguments: [var key, _], DeclaringSyntaxReferences.IsEmpty: true } type
+            || type.Name is not ("Dictionary" or "ConcurrentDictionary")
+            || variable.Initializer is not { Value: var value }
+        )
+        {
+            return false;
+        }
+
+        var isEmpty =
+            value.ToString() == "[]"
+            || model.GetOperation(value, cancellationToken) is IObjectCreationOperation { Arguments: [], Initializer: null };
+        var hasTextKey =
+            key.SpecialType is SpecialType.System_String or SpecialType.System_Int32 or SpecialType.System_Int64
+            || key.ToDisplayString() == "System.Guid";
+        return isEmpty && hasTextKey;
+    }
+
+    /// <summary>Returns true if the class can get a constructor parameter without a change to other code.</summary>
+    private static async Task<bool> CanInjectAsync(INamedTypeSymbol type, ClassDeclarationSyntax owner, CodeFixContext context)
+    {
+        if (type is not { InstanceConstructors: [var constructor], DeclaringSyntaxReferences.Length: 1, IsGenericType: false })
+        {
+            return false;
+        }
+
+        var solution = context.Document.Project.Solution;
+        var uses = await SymbolFinder.FindReferencesAsync(constructor, solution, context.CancellationToken).ConfigureAwait(false);
+        var derived = await SymbolFinder
+            .FindDerivedClassesAsync(type, solution, cancellationToken: context.CancellationToken)
+            .ConfigureAwait(false);
+        return !uses.Any(use => use.Definition is IMethodSymbol && use.Locations.Any())
+            && !derived.Any()
+            && !constructor.Parameters.Any(parameter => parameter.IsOptional || parameter.IsParams)
+            && !owner.Members.OfType<ConstructorDeclarationSyntax>().Any(declared => declared.Body is null);
+    }
+
+    private static IOperation? GetUse(IdentifierNameSyntax name, SemanticModel model, CancellationToken cancellationToken)
+    {
+        var reference = name.Parent is MemberAccessExpressionSyntax access && access.Name == name ? access : (SyntaxNode)name;
+        var use = model.GetOperation(reference, cancellationToken)?.Parent;
+        while (use is IConversionOperation { IsImplicit: true } or IArgumentOperation { IsImplicit: true })
+        {
+            use = use.Parent;
+        }
+
+        return use;
+    }
+}

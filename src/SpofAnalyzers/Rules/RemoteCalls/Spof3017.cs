@@ -1,0 +1,67 @@
+namespace SpofAnalyzers.Rules;
+
+/// <summary>
+/// SPOF3017: a random number selects one of several providers, and a failed call is not repeated with another one. This looks like
+/// redundancy, but the outage of any provider fails its share of the calls.
+/// </summary>
+internal sealed class Spof3017() : OperationRule(Rule)
+{
+    private const string Fix = "Try the next provider when a call fails. Use the random number only to order the providers.";
+
+    private static readonly DiagnosticDescriptor Rule = Describe(
+        "SPOF3017",
+        DiagnosticSeverity.Warning,
+        "Provider is selected at random without failover",
+        "A random number selects the provider for '{0}', without failover. An outage of any provider fails its share of the calls. Try the next provider when a call fails.",
+        "Several providers are redundant only if a call that fails at one of them is repeated at another."
+    );
+
+    public override IReadOnlyList<string> Calls => ["Next", "NextDouble", "NextSingle", "GetInt32"];
+
+    public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken)
+    {
+        var summary = TreeSummary.SummaryOfFile(node.SyntaxTree, cancellationToken);
+        return summary.MayMention("Random") || summary.MayMention("RandomNumberGenerator");
+    }
+
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (operation is not IInvocationOperation call || !IsRandom(call.TargetMethod.ContainingType, context))
+        {
+            return null;
+        }
+
+        var choices = new FlowSearch<IOperation>([call], GetDependents).GetNodes();
+        var finder = new ProviderFinder(context, cancellationToken);
+        var remoteCall = choices.Select(finder.FindCallWithoutFailover).FirstOrDefault(found => found is not null);
+        if (remoteCall is null || DevelopmentOnly.Covers(call))
+        {
+            return null;
+        }
+
+        return Finding(call.NameLocation(), Fix, remoteCall.TargetMethod.Name).AlsoAt(remoteCall.NameLocation());
+    }
+
+    private static bool IsRandom(INamedTypeSymbol type, FactContext context) =>
+        context.Is(type, "System.Random") || context.Is(type, "System.Security.Cryptography.RandomNumberGenerator");
+
+    /// <summary>Returns the operations whose result or branch the value decides.</summary>
+    private static IEnumerable<IOperation> GetDependents(IOperation value) =>
+        value.Parent switch
+        {
+            IConversionOperation or IBinaryOperation or IUnaryOperation or IArrayElementReferenceOperation => [value.Parent],
+            IConditionalOperation choice when choice.Condition == value => [choice],
+            ISwitchOperation or ISwitchExpressionOperation => [value.Parent],
+            IArgumentOperation { Parent: IPropertyReferenceOperation indexer } => [indexer],
+            IArgumentOperation { Parent: IInvocationOperation query } when IsLinq(query) => [query],
+            IReturnOperation { Parent.Parent: IAnonymousFunctionOperation key }
+                when key.ReceivingCall() is { } query && IsLinq(query) => [query],
+            IVariableInitializerOperation { Parent: IVariableDeclaratorOperation local } => ValueFlow.FindReads(
+                local.Symbol,
+                value
+            ),
+            _ => [],
+        };
+
+    private static bool IsLinq(IInvocationOperation call) => call.TargetMethod.ContainingType.IsCalled("System.Linq.Enumerable");
+}

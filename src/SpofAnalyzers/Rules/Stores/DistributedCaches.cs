@@ -1,0 +1,11 @@
+namespace SpofAnalyzers.Rules;
+
+/// <summary>Finds the server behind <c>IDistributedCache</c>.</summary>
+internal static class DistributedCaches
+{
+    /// <summary>Returns the calls that register a server as the distributed cache.</summary>
+    public static IEnumerable<IInvocationOperation> FindRegistrations(FactContext context, CancellationToken cancellationToken) =>
+        context
+            .Options.Models.SharedConnections.Where(shared => shared.Value.Types.Contains("IDistributedCache"))
+            .SelectMany(shared => CallSearch.CallsByName(shared.Key, context, cancellationToken));
+}
