@@ -1,26 +1,28 @@
 namespace Spof.Analysis;
 
-/// <summary>What is asked of <see cref="SystemAnalyzer"/>.</summary>
+/// <summary>Options for <see cref="SystemAnalyzer"/>.</summary>
 public sealed record AnalysisOptions
 {
     public static AnalysisOptions Default { get; } = new();
 
-    /// <summary>Largest number of losses in a cut set: 1 for single points of failure alone, 2 for weak pairs as well. Larger sets of
-    /// instances and third parties are counted and listed apart.</summary>
+    /// <summary>
+    /// The largest number of failures in a cut set: 1 for single points of failure only, 2 to include double failures.
+    /// Larger sets of instances and third parties are counted and listed separately.
+    /// </summary>
     public int MaxOrder { get; init; } = 2;
 
-    /// <summary>Whether the availability of entry points is estimated, which costs more than the cut sets.</summary>
+    /// <summary>Whether to estimate the availability of entry points, which takes longer than finding the cut sets.</summary>
     public bool Availability { get; init; } = true;
 
-    /// <summary>False to leave out what could be changed, which asks the whole question once more for each change.</summary>
+    /// <summary>Whether to recommend fixes. The analysis is repeated once for each candidate fix.</summary>
     public bool Advice { get; init; } = true;
 
     /// <summary>
-    /// Components up to which changes of a target are tried out: each asks for all its cut sets and availabilities. Beyond, the assessment says that
-    /// they are left out. <see cref="SystemAnalyzer.Advise"/> has no such limit.
+    /// The largest number of components for which fixes are evaluated, because each fix needs all cut sets and availabilities.
+    /// For a larger target, the assessment notes that advice is omitted. <see cref="SystemAnalyzer.Advise"/> has no such limit.
     /// </summary>
     public int MostComponentsForAdvice { get; init; } = 2000;
 
-    /// <summary>What every load is multiplied by: 0.8 asks about 80 % of the declared load.</summary>
+    /// <summary>The factor applied to every load. For example, 0.8 analyzes 80% of the declared load.</summary>
     public decimal LoadFactor { get; init; } = 1;
 }

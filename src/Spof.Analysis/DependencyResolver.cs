@@ -78,7 +78,10 @@ public sealed class DependencyResolver
         }
     }
 
-    /// <summary>Combines the kind of the path to a caller with its use of an unresolved address; null when the route does not use it.</summary>
+    /// <summary>
+    /// Combines the dependency kind of the path to a caller with the caller's use of an unresolved address.
+    /// Returns null when the route does not use the address.
+    /// </summary>
     private static DependencyKind? GetKind(DependencyKind path, EndpointUse use, BackgroundWork.Role background)
     {
         if (path == DependencyKind.Startup)

@@ -5,10 +5,10 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis;
 
-/// <summary>Says which parts of the answer about a target are missing, and why.</summary>
+/// <summary>Creates the notes that explain which parts of a target's assessment are omitted, and why.</summary>
 internal static class LeftOutParts
 {
-    /// <summary>One for each reason that kept availabilities from being estimated.</summary>
+    /// <summary>Creates one note for each reason that prevented availability estimates.</summary>
     public static IEnumerable<LeftOut> OfAvailability(AvailabilityAssessment? availability) =>
         from estimate in availability?.EntryPoints ?? []
         where estimate.Percent is null
@@ -19,7 +19,7 @@ internal static class LeftOutParts
             $"The availability of {Number(count)} {(count == 1 ? "entry point" : "entry points")} is not estimated: {same.Key}."
         );
 
-    /// <summary>No change was tried out.</summary>
+    /// <summary>Creates the note for a target for which no fix was evaluated.</summary>
     public static LeftOut AllAdvice(TargetIndex index, AnalysisOptions options) =>
         new(
             AnswerPart.Advice,

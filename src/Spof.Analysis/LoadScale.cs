@@ -1,9 +1,10 @@
 namespace Spof.Analysis;
 
-/// <summary>Answers "and at 80 % of the load?" with the same system in which every load is multiplied.</summary>
+/// <summary>Scales the declared loads of a system, to analyze it at a higher or lower load.</summary>
 public static class LoadScale
 {
-    /// <exception cref="ArgumentOutOfRangeException">The factor is below zero.</exception>
+    /// <summary>Returns the system with the load of every component multiplied by <paramref name="factor"/>.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The factor is negative.</exception>
     public static SystemModel Apply(SystemModel system, decimal factor)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(factor);

@@ -7,14 +7,15 @@ using Spof.Analysis.Scenarios;
 namespace Spof.Analysis;
 
 /// <summary>
-/// All that <see cref="WhatIf"/> has decided about a target before any loss, as numbers: who follows a loss through it needs to know nothing of strengths, phases or
-/// replication. Components, domains and entry points are positions in their lists.
+/// The precomputed, numeric form of a target that the HTML report uses to simulate failures as <see cref="WhatIf"/> does,
+/// without knowledge of dependency strengths, phases or replication. Components, domains and entry points are referred to
+/// by their index in the corresponding list.
 /// </summary>
 public sealed class LossModel
 {
     /// <param name="system">The system.</param>
-    /// <param name="target">One of its targets.</param>
-    /// <param name="fixIds">Advice that is taken first.</param>
+    /// <param name="target">The deployment target to describe.</param>
+    /// <param name="fixIds">The IDs of the fixes to apply to the target first.</param>
     public LossModel(SystemModel system, DeploymentTarget target, params IReadOnlyList<string> fixIds)
     {
         var today = new TargetIndex(target);
@@ -53,17 +54,19 @@ public sealed class LossModel
 
     public string[] Components { get; }
 
-    /// <summary>The instances that go when a component is lost as a whole: all but those that a fix adds.</summary>
+    /// <summary>
+    /// For each component, the number of instances that fail when it fails entirely. Excludes those a fix adds.
+    /// </summary>
     public int[] Whole { get; }
 
     public string[] Domains { get; }
 
-    /// <summary>-1 for an outermost one.</summary>
+    /// <summary>For each domain, the index of its parent domain, or -1 if it has none.</summary>
     public int[] DomainParents { get; }
 
     public DomainLayout[] Layouts { get; }
 
-    /// <summary>The component of each; -1 where there is none.</summary>
+    /// <summary>For each entry point, the index of its component, or -1 if it has none.</summary>
     public int[] EntryPoints { get; }
 
     public HeldPart[] Held { get; }
@@ -71,13 +74,15 @@ public sealed class LossModel
     /// <inheritdoc cref="DeploymentTarget.Unreached"/>
     public string[] Unreached { get; }
 
-    /// <summary>Lists of numbers, each once: most walks share most of theirs.</summary>
+    /// <summary>The distinct integer arrays that the graphs refer to by index. Most arrays are shared between graphs.</summary>
     public List<int[]> Lists { get; } = [];
 
-    /// <summary>For reading, writing and starting: the walks that tell what is stopped, possibly stopped and degraded.</summary>
+    /// <summary>
+    /// For the read, write and start modes, the graphs that determine which components are down, possibly down and degraded.
+    /// </summary>
     public LossWalk[][] Walks { get; }
 
-    /// <summary>For what is certain and for what is possible; none where no load is known.</summary>
+    /// <summary>The load models for certain and for possible overloads. Empty when no load is known.</summary>
     public LoadModel[] Loads { get; }
 
     public OpenModel Open { get; }
@@ -95,15 +100,24 @@ public sealed class LossModel
             Keep(graph.GateChild)
         );
 
+    /// <summary>Returns the index of an equal array in <see cref="Lists"/>, adding the array if there is none.</summary>
     private int Keep(int[] list)
     {
-        var known = Lists.FindIndex(other => other.AsSpan().SequenceEqual(list));
-        Lists.AddRange(known < 0 ? [list] : []);
-        return known < 0 ? Lists.Count - 1 : known;
+        var existingIndex = Lists.FindIndex(other => other.AsSpan().SequenceEqual(list));
+        if (existingIndex >= 0)
+        {
+            return existingIndex;
+        }
+
+        Lists.Add(list);
+        return Lists.Count - 1;
     }
 }
 
-/// <summary>One graph of functions, by positions in <see cref="LossModel.Lists"/>. A function is down by itself from its threshold of lost instances on.</summary>
+/// <summary>
+/// A function graph in which each array is replaced by its index in <see cref="LossModel.Lists"/>. A function is down,
+/// regardless of its dependencies, once the number of failed instances reaches its threshold.
+/// </summary>
 public sealed record LossWalk(
     int ComponentOf,
     int PrimaryOf,
@@ -116,30 +130,34 @@ public sealed record LossWalk(
     int GateChild
 );
 
-/// <summary>A pod, queue or topic that may go with any instance of its holders.</summary>
+/// <summary>A pod, queue or topic that may fail when any instance of a component that hosts it fails.</summary>
 public sealed record HeldPart(int Component, int[] Holders);
 
-/// <summary>How many instances of a component each of some domains holds; complete where none lies elsewhere.</summary>
+/// <summary>
+/// The number of instances of a component in each listed domain. The layout is complete when no instance runs elsewhere.
+/// </summary>
 public sealed record DomainLayout(int Component, int[] Domains, int[] Instances, bool IsComplete);
 
-/// <param name="Walks">For reading and writing, without regard to load.</param>
+/// <summary>The data needed to simulate overload cascades.</summary>
+/// <param name="Walks">The graphs for the read and write modes, ignoring load.</param>
 /// <param name="Groups">The components whose load is known.</param>
 public sealed record LoadModel(LossWalk[] Walks, LoadGroup[] Groups);
 
-/// <param name="Component">The component.</param>
-/// <param name="Instances">Before any loss.</param>
-/// <param name="Carriers">How many of them take load at a time.</param>
-/// <param name="Load">Of all its instances, in its own unit.</param>
-/// <param name="Limit">The load that one carrier can take.</param>
-/// <param name="Sources">Whose load moves here when they are down.</param>
+/// <summary>The load and capacity of one component.</summary>
+/// <param name="Component">The index of the component.</param>
+/// <param name="Instances">The number of instances before any failure.</param>
+/// <param name="Carriers">The number of instances that serve load at the same time.</param>
+/// <param name="Load">The total load of all instances, in the component's own unit.</param>
+/// <param name="Limit">The maximum load of one serving instance.</param>
+/// <param name="Sources">The components whose load moves to this one when they are down.</param>
 public sealed record LoadGroup(int Component, int Instances, int Carriers, decimal Load, decimal Limit, MovedLoad[] Sources);
 
-/// <summary>The load of a component, which those of its alternatives share that are left.</summary>
+/// <summary>The load of a component, which its surviving alternatives share when it is down.</summary>
 public sealed record MovedLoad(int Component, decimal Load, int[] Alternatives);
 
-/// <summary>The calls that lead nobody knows where.</summary>
-/// <param name="Callers">The component that makes each.</param>
-/// <param name="Kinds">For each, its position in <paramref name="Ends"/>.</param>
-/// <param name="Ends">For each kind of call, the components that it may lead to.</param>
-/// <param name="Programs">For each component, its program. An unresolved address does not lead to the program of its caller.</param>
+/// <summary>Describes the calls whose destination could not be resolved.</summary>
+/// <param name="Callers">For each call, the component that makes it.</param>
+/// <param name="Kinds">For each call, the index of its kind in <paramref name="Ends"/>.</param>
+/// <param name="Ends">For each kind of call, the components that it may reach.</param>
+/// <param name="Programs">For each component, its program. An unresolved call never reaches its caller's program.</param>
 public sealed record OpenModel(int[] Callers, int[] Kinds, int[][] Ends, int[] Programs);

@@ -6,15 +6,17 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis;
 
-/// <summary>Answers, for every entry point of a system, what stops it when it is lost.</summary>
+/// <summary>Finds, for every entry point of a system, the failures that take it down.</summary>
 public static class SystemAnalyzer
 {
     /// <summary>
-    /// Finds all minimal cut sets up to <see cref="AnalysisOptions.MaxOrder"/> and says what is worth saying about them. The same
-    /// system always gives the same assessment.
+    /// Finds all minimal cut sets up to <see cref="AnalysisOptions.MaxOrder"/> and creates findings and advice from them.
+    /// The result is deterministic.
     /// </summary>
-    /// <exception cref="ArgumentOutOfRangeException">The order asked for is smaller than 1, or the load factor is below zero.</exception>
-    /// <exception cref="OperationCanceledException"><paramref name="cancellation"/> was cancelled.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">
+    /// The maximum order is less than 1, or the load factor is negative.
+    /// </exception>
+    /// <exception cref="OperationCanceledException"><paramref name="cancellation"/> was canceled.</exception>
     public static Assessment Analyse(SystemModel system, AnalysisOptions options, CancellationToken cancellation) =>
         InternalErrors.RunPhase("analyzing the system", () => AnalyzeTargets(system, options, cancellation));
 
@@ -39,22 +41,25 @@ public static class SystemAnalyzer
         };
     }
 
-    /// <summary>The same with what the user decides: the levels of rules, the risks that somebody took, and how much must be known for a verdict.</summary>
-    /// <param name="assessment">An assessed system.</param>
-    /// <param name="settings">Levels and the least coverage.</param>
-    /// <param name="risks">Accepted risks; one that does not apply becomes a remark.</param>
-    /// <param name="today">Day of the scan, for the end of acceptances.</param>
+    /// <summary>Applies the user's rule severities, accepted risks and minimum coverage to an assessment.</summary>
+    /// <param name="assessment">The assessment of a system.</param>
+    /// <param name="settings">The configured severities and minimum coverage.</param>
+    /// <param name="risks">The accepted risks. An entry that does not apply produces a remark.</param>
+    /// <param name="today">The date of the scan, used to check whether acceptances have expired.</param>
     public static Assessment JudgeBySettings(Assessment assessment, SpofSettings settings, AcceptedRisks risks, DateOnly today) =>
         RiskAcceptance.Apply(ManifestSuppressions.Apply(StatedLevels.Apply(assessment, settings)), risks, today) with
         {
             LeastCoverage = settings.LeastCoverage,
         };
 
-    /// <summary>The same for a merged system: the levels and the risks of each repository hold for what stops no entry point of another.</summary>
-    /// <param name="assessment">An assessed system.</param>
-    /// <param name="fragments">What it was merged of.</param>
-    /// <param name="risks">What was accepted for the whole system, whatever it stops.</param>
-    /// <param name="today">Day of the merge, for the end of acceptances.</param>
+    /// <summary>
+    /// Applies the severities and accepted risks of each repository to the assessment of a merged system. They apply only to
+    /// findings that affect no entry point of another repository.
+    /// </summary>
+    /// <param name="assessment">The assessment of the merged system.</param>
+    /// <param name="fragments">The fragments that were merged.</param>
+    /// <param name="risks">The risks accepted for the whole system, regardless of the repository that they affect.</param>
+    /// <param name="today">The date of the merge, used to check whether acceptances have expired.</param>
     public static Assessment JudgeByRepositories(
         Assessment assessment,
         IReadOnlyCollection<Fragment> fragments,
@@ -62,12 +67,12 @@ public static class SystemAnalyzer
         DateOnly today
     ) => RepositoryDecisions.Apply(assessment, fragments, risks, today);
 
-    /// <summary>What to change in one target, by prices and with a budget of the user.</summary>
-    /// <param name="assessment">An assessed system.</param>
-    /// <param name="targetId">The deployment target asked about.</param>
-    /// <param name="prices">What changes cost.</param>
-    /// <param name="budget">What may be spent, in the unit of the prices; null for no plan.</param>
-    /// <param name="cancellation">Ends the work early.</param>
+    /// <summary>Recommends fixes for one target, using the user's prices and budget.</summary>
+    /// <param name="assessment">The assessment of a system.</param>
+    /// <param name="targetId">The ID of the deployment target.</param>
+    /// <param name="prices">The prices of changes.</param>
+    /// <param name="budget">The amount that may be spent, in the unit of the prices, or null to create no plan.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
     /// <exception cref="ArgumentException">There is no such target.</exception>
     public static (ImmutableArray<Advice> Advice, AdvicePlan? Plan) Advise(
         Assessment assessment,
@@ -84,13 +89,22 @@ public static class SystemAnalyzer
         return (advice, budget is { } b ? adviser.Plan(b, advice) : null);
     }
 
-    /// <summary>What the scan has tried out already; null where it has not.</summary>
-    private static ImmutableArray<Advice>? TriedIn(Assessment assessment, DeploymentTarget target) =>
-        target.Role == TargetRole.Judged
-        && assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id) is { } answer
-        && !(answer.Advice.IsEmpty && answer.LeftOut.Any(l => l.Part == AnswerPart.Advice))
-            ? answer.Advice
-            : null;
+    /// <summary>Returns the advice that the scan already computed for a target, or null if it computed none.</summary>
+    private static ImmutableArray<Advice>? TriedIn(Assessment assessment, DeploymentTarget target)
+    {
+        if (target.Role != TargetRole.Judged)
+        {
+            return null;
+        }
+
+        if (assessment.Targets.FirstOrDefault(t => t.TargetId == target.Id) is not { } targetAssessment)
+        {
+            return null;
+        }
+
+        var wasSkipped = targetAssessment.Advice.IsEmpty && targetAssessment.LeftOut.Any(l => l.Part == AnswerPart.Advice);
+        return wasSkipped ? null : targetAssessment.Advice;
+    }
 
     private static TargetAssessment WithAdvice(
         TargetAnalysis analysis,
@@ -116,17 +130,25 @@ public static class SystemAnalyzer
         return answer with { Advice = adviser.All(), LeftOut = [.. missing, .. LeftOutParts.OfAdvice(adviser)] };
     }
 
-    /// <summary>A finding names the best of the changes that remove it, in the words of the advice.</summary>
-    private static Finding WithAdvice(Finding finding, TargetAssessment[] answers) =>
-        Adviser.IsCurable(finding)
-        && answers
-            .FirstOrDefault(t => t.TargetId == finding.TargetId)
-            ?.Advice.FirstOrDefault(a => a.NodeId == finding.NodeId && a.Effect.Removes.Contains(finding.NodeId))
-            is { } best
-            ? finding with
-            {
-                Advice = best.Id,
-                Fix = $"{best.Text} {best.Caution} {finding.Properties.GetValueOrDefault(CapacityFindings.Overloads)}".TrimEnd(),
-            }
-            : finding;
+    /// <summary>Links a finding to the best advice that resolves it, and uses the text of that advice as its fix.</summary>
+    private static Finding WithAdvice(Finding finding, TargetAssessment[] targetAssessments)
+    {
+        if (!Adviser.IsCurable(finding))
+        {
+            return finding;
+        }
+
+        var target = targetAssessments.FirstOrDefault(t => t.TargetId == finding.TargetId);
+        var best = target?.Advice.FirstOrDefault(a => a.NodeId == finding.NodeId && a.Effect.Removes.Contains(finding.NodeId));
+        if (best is null)
+        {
+            return finding;
+        }
+
+        return finding with
+        {
+            Advice = best.Id,
+            Fix = $"{best.Text} {best.Caution} {finding.Properties.GetValueOrDefault(CapacityFindings.Overloads)}".TrimEnd(),
+        };
+    }
 }

@@ -6,17 +6,17 @@ using Spof.Analysis.Scenarios;
 
 namespace Spof.Analysis;
 
-/// <summary>Answers "if this disappears, what stops?" for any set of components and domains.</summary>
+/// <summary>Simulates the failure of components and failure domains, and reports which entry points go down.</summary>
 public static class WhatIf
 {
     /// <summary>
-    /// Takes components (all their instances) and named domains away and follows what falls. Soft dependencies degrade, unknown
-    /// values make "possibly stopped".
+    /// Fails all instances of the given components and named domains, and propagates the failure. A soft dependency degrades its
+    /// caller, and an outcome that depends on an unknown value is reported as possibly down.
     /// </summary>
     /// <param name="system">The system.</param>
-    /// <param name="targetId">The deployment target asked about.</param>
-    /// <param name="nodeOrDomainIds">Ids or aliases of components, ids of domains.</param>
-    /// <param name="fixIds">Ids of advice that is taken first; what it adds to a component is not lost with the component.</param>
+    /// <param name="targetId">The ID of the deployment target.</param>
+    /// <param name="nodeOrDomainIds">The IDs or aliases of components, and the IDs of domains.</param>
+    /// <param name="fixIds">The IDs of fixes to apply first. Instances that a fix adds do not fail with their component.</param>
     /// <exception cref="ArgumentException">There is no such target, component, domain or fix.</exception>
     public static WhatIfResult Lose(
         SystemModel system,
@@ -25,7 +25,10 @@ public static class WhatIf
         params IReadOnlyList<string> fixIds
     ) => Lose(system, targetId, [.. nodeOrDomainIds.Select(id => new LostNode(id))], fixIds);
 
-    /// <summary>The same with some instances of a component instead of all: the others carry its load, as far as they can.</summary>
+    /// <summary>
+    /// Simulates a failure that may affect only some instances of a component. The surviving instances take over its load, up to
+    /// their capacity.
+    /// </summary>
     /// <inheritdoc cref="Lose(SystemModel, string, IReadOnlyList{string}, IReadOnlyList{string})"/>
     public static WhatIfResult Lose(
         SystemModel system,
@@ -51,7 +54,7 @@ public static class WhatIf
         var open = openLosses.After(lost.DownIn);
         var isOpen = open.Select(o => o.EntryPointId).ToHashSet(StringComparer.Ordinal);
 
-        // What runs is needed by something: where that was not found, it may be any of them.
+        // A deployed component presumably has a caller. If none was found, any entry point may depend on it.
         var unreached = lost.Ids.Where(target.Unreached.Contains).Select(index.Services.GetName).FirstOrDefault();
         var leadsUnseen = unreached is not null;
         var outcomes = entryPoints
@@ -92,19 +95,22 @@ public static class WhatIf
     private static EntryPointState WithOpen(EntryPointState known, bool isOpen) =>
         isOpen && known < EntryPointState.NotKnown ? EntryPointState.NotKnown : known;
 
-    /// <summary>The target once this advice is taken.</summary>
+    /// <summary>Returns the target with the given fixes applied.</summary>
     /// <exception cref="ArgumentException">There is no such fix.</exception>
     public static DeploymentTarget Change(SystemModel system, DeploymentTarget target, IReadOnlyList<string> fixIds) =>
         fixIds.Count == 0 ? target : Change(system, new TargetIndex(target), fixIds);
 
-    /// <summary>Ids of the fixes that can be tried out for these components and domains.</summary>
+    /// <summary>Returns the IDs of the fixes that can be simulated for the given components and domains.</summary>
     public static ImmutableArray<string> FixesFor(
         SystemModel system,
         DeploymentTarget target,
         IEnumerable<string> nodeOrDomainIds
     ) => [.. nodeOrDomainIds.SelectMany(new FixCatalogue(new TargetIndex(target), system.Projects).For).Select(f => f.Id)];
 
-    /// <summary>Returns true if every advice of a stored result can be tried out. A damaged result, or one of another version, can name other fixes.</summary>
+    /// <summary>
+    /// Returns true if all advice in a stored result can be simulated. A damaged result, or one written by another version, can
+    /// refer to unknown fixes.
+    /// </summary>
     public static bool CanTryAllAdvice(Assessment assessment) =>
         assessment
             .Targets.Where(answer => !answer.Advice.IsEmpty)
@@ -115,7 +121,7 @@ public static class WhatIf
                 return !answer.Advice.Select(advice => advice.Id).Except(fixes).Any();
             });
 
-    /// <summary>Ids of the components and domains that a person may mean by this text, as <see cref="NodeNames.Find"/> says.</summary>
+    /// <summary>Returns the IDs of the components and domains that match the text. See <see cref="NodeNames.Find"/>.</summary>
     public static ImmutableArray<string> Find(DeploymentTarget target, string text) =>
         NodeNames.Find([.. NamedNode.AllInTarget(target)], text);
 

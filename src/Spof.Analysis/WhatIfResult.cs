@@ -1,33 +1,36 @@
 namespace Spof.Analysis;
 
-/// <summary>How an entry point stands after a loss, worst last.</summary>
+/// <summary>The state of an entry point after a failure, from best to worst.</summary>
 public enum EntryPointState
 {
-    /// <summary>Nothing it needs is gone.</summary>
+    /// <summary>None of its dependencies is down.</summary>
     Up,
 
-    /// <summary>It goes on with less: something it needs softly is gone.</summary>
+    /// <summary>It stays up with reduced function, because a soft dependency is down.</summary>
     Degraded,
 
-    /// <summary>Nothing that it is known to need is gone, but it may need what is: a call on its way leads nobody knows where, or nothing shows who needs what is gone.</summary>
+    /// <summary>
+    /// None of its known dependencies is down, but it may depend on a failed component: a call on its path is unresolved, or
+    /// the failed component has no known caller.
+    /// </summary>
     NotKnown,
 
-    /// <summary>It stops if what is unknown is read unfavourably.</summary>
+    /// <summary>It is down if unknown values turn out to be unfavorable.</summary>
     PossiblyStopped,
 
-    /// <summary>It stops.</summary>
+    /// <summary>It is down.</summary>
     Stopped,
 }
 
-/// <summary>The answer to "if this disappears, what stops?".</summary>
+/// <summary>The result of a failure simulation.</summary>
 public sealed record WhatIfResult
 {
     public required string TargetId { get; init; }
 
-    /// <summary>Ids of the components and domains that are gone, as asked, in order.</summary>
+    /// <summary>The IDs of the components and domains whose failure was simulated, in order.</summary>
     public ImmutableArray<string> Lost { get; init; } = [];
 
-    /// <summary>Of what is gone, the components that have instances left.</summary>
+    /// <summary>The failed components that still have surviving instances.</summary>
     public ImmutableArray<PartialLoss> Partly { get; init; } = [];
 
     /// <summary>The state of every service and its routes, in the order of <see cref="ServiceMap.Services"/>.</summary>
@@ -36,29 +39,32 @@ public sealed record WhatIfResult
     /// <summary>One state per entry point and mode, in the order of the target.</summary>
     public ImmutableArray<EntryPointOutcome> Outcomes { get; init; } = [];
 
-    /// <summary>What falls, in the order in which it falls; what is lost itself, or overloaded, is round 0.</summary>
+    /// <summary>The affected components, in order of propagation. Initial failures and overloads are in round 0.</summary>
     public ImmutableArray<WhatIfStep> Steps { get; init; } = [];
 
-    /// <summary>What falls because it gets more load than what is left of it can take, in the order in which it falls.</summary>
+    /// <summary>The components that fail because their load exceeds their remaining capacity, in order of failure.</summary>
     public ImmutableArray<(Overload Overload, Verdict Verdict)> Overloads { get; init; } = [];
 
-    /// <summary>Ids of entry points that stop in reading or writing.</summary>
+    /// <summary>The IDs of the entry points that are down for reads or writes.</summary>
     public ImmutableArray<string> Stops { get; init; } = [];
 
-    /// <summary>Ids of entry points that go on in reading and writing.</summary>
+    /// <summary>The IDs of the entry points that stay up for both reads and writes.</summary>
     public ImmutableArray<string> Survives { get; init; } = [];
 
-    /// <summary>Entry points of which nobody can say whether they go on, each with the calls that may lead to what is gone.</summary>
+    /// <summary>
+    /// The entry points whose state is unknown, each with the unresolved calls that may reach a failed component.
+    /// </summary>
     public ImmutableArray<OpenCalls> NotKnown { get; init; } = [];
 }
 
 public sealed record EntryPointOutcome(string EntryPointId, Mode Mode, EntryPointState State);
 
-/// <param name="Round">0 for what is lost itself, else one more than the last thing that had to fall first.</param>
-/// <param name="ComponentId">What falls.</param>
-/// <param name="State">Stopped, possibly stopped or degraded.</param>
-/// <param name="Modes">The functions that fall: read, write or both.</param>
-/// <param name="BecauseOf">The component whose fall brings this one down; null in round 0.</param>
+/// <summary>One step in the propagation of a failure.</summary>
+/// <param name="Round">0 for an initial failure; otherwise, one more than the round of the last failure that caused it.</param>
+/// <param name="ComponentId">The ID of the affected component.</param>
+/// <param name="State">The resulting state: down, possibly down or degraded.</param>
+/// <param name="Modes">The affected modes: read, write or both.</param>
+/// <param name="BecauseOf">The ID of the component whose failure caused this one, or null in round 0.</param>
 public sealed record WhatIfStep(
     int Round,
     string ComponentId,

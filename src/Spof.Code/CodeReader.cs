@@ -6,16 +6,17 @@ using Spof.Code.Exact;
 namespace Spof.Code;
 
 /// <summary>
-/// Reads the C# side of a repository from its source: project files as data, packages and targeting packs as metadata. Unless the options
-/// ask for it, nothing is built, restored or downloaded, and no code of the repository runs. What cannot be read is a gap; the rest goes on.
+/// Analyzes the C# source of a repository. Project files are read as data, and packages and targeting packs as metadata. Unless
+/// the options request it, nothing is built, restored or downloaded, and no code of the repository runs. An input that cannot be
+/// read is reported as a <see cref="Gap"/>, and the analysis continues.
 /// </summary>
 public sealed class CodeReader
 {
     /// <summary>Reads all projects. The result does not depend on the order in which they were read.</summary>
-    /// <param name="options">What to read.</param>
-    /// <param name="progress">Told after each project.</param>
-    /// <param name="cancellationToken">Stops the reading.</param>
-    /// <exception cref="InvalidDataException">The binary log that was given cannot be read or tells of none of the projects.</exception>
+    /// <param name="options">The inputs and settings of the analysis.</param>
+    /// <param name="progress">Receives a report after each project; can be null.</param>
+    /// <param name="cancellationToken">Cancels the analysis.</param>
+    /// <exception cref="InvalidDataException">The binary log cannot be read or contains none of the projects.</exception>
     /// <exception cref="DirectoryNotFoundException">The root or the scanned folder does not exist.</exception>
     public async Task<CodeModel> ReadAsync(
         CodeReaderOptions options,
@@ -29,7 +30,7 @@ public sealed class CodeReader
             throw new DirectoryNotFoundException("The folder to scan does not exist.");
         }
 
-        // Before all else: what it restores is an input.
+        // Restore first, because the restored packages are inputs of the analysis and of the cache key.
         var notRestored = options.Restores ? await PackageRestore.RunAsync(root, options, cancellationToken) : [];
         var model = await ReadAsync(root, options, progress, cancellationToken);
         return notRestored.IsEmpty
@@ -69,7 +70,7 @@ public sealed class CodeReader
         return model;
     }
 
-    /// <summary>What is known of a folder without C#. To load the compiler for it would cost more time than to read its manifests.</summary>
+    /// <summary>Creates the model of a folder without C# projects. It avoids the cost of loading the compiler.</summary>
     private static CodeModel WithoutProjects(ScanRoot root, ProjectDiscovery discovery) =>
         new()
         {
@@ -77,7 +78,7 @@ public sealed class CodeReader
             Gaps = [.. discovery.Gaps.Distinct().OrderBy(g => g.At).ThenBy(g => g.Reason, StringComparer.Ordinal)],
         };
 
-    // By itself, because the runtime loads the compiler with the method that names its types.
+    // This is a separate method, because the runtime loads Roslyn when it compiles a method that refers to Roslyn types.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static Task<CodeModel> ReadProjectsAsync(
         CodeReading reading,

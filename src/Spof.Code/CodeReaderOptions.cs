@@ -1,63 +1,77 @@
 namespace Spof.Code;
 
-/// <summary>What to read and how.</summary>
+/// <summary>Specifies the inputs and settings of a <see cref="CodeReader"/>.</summary>
 public sealed record CodeReaderOptions
 {
-    /// <summary>Root of the repository: build files above the scanned folder count up to it, and nothing outside it is read.</summary>
+    /// <summary>
+    /// The root of the repository. Build files between it and the scanned folder apply. Nothing outside it is read.
+    /// </summary>
     public required string RootPath { get; init; }
 
-    /// <summary>The scanned folder inside the root, to which every path of the result is relative; null for the root itself. A relative path starts at the root.</summary>
+    /// <summary>
+    /// The folder to scan, either absolute or relative to the root; null for the root. All paths in the result are relative to
+    /// it.
+    /// </summary>
     public string? FolderPath { get; init; }
 
-    /// <summary>A folder, <c>.sln</c>, <c>.slnx</c>, <c>.slnf</c> or <c>.csproj</c> inside the root; null for the scanned folder. A relative path starts there.</summary>
+    /// <summary>
+    /// A folder, <c>.sln</c>, <c>.slnx</c>, <c>.slnf</c> or <c>.csproj</c> inside the root, either absolute or relative to the
+    /// scanned folder; null for the scanned folder.
+    /// </summary>
     public string? TargetPath { get; init; }
 
-    /// <summary>Patterns, relative to the scanned folder, of projects, sources and configuration that are not read, such as <c>**/samples/**</c>.</summary>
+    /// <summary>
+    /// Patterns for the projects, sources and configuration files to skip, such as <c>**/samples/**</c>. They are relative to the
+    /// scanned folder.
+    /// </summary>
     public ImmutableArray<string> Exclude { get; init; } = [];
 
     /// <summary>
-    /// Asks the SDK of the user how it would compile each project. This runs code of the repository (its project files and their
-    /// targets), as opening it in an IDE does; without it nothing of the repository runs.
+    /// True to get the compiler arguments of each project from the installed SDK. This evaluates the project files and runs their
+    /// targets, as an IDE does when it opens the repository.
     /// </summary>
     public bool IsExact { get; init; }
 
     /// <summary>
-    /// Restores the packages of the scanned projects first. This writes into the repository and the package folder, asks the feeds of the
-    /// user, and evaluates project files; without it nothing is restored.
+    /// True to restore the packages of the scanned projects first. This evaluates project files, queries the configured feeds,
+    /// and writes to the repository and the package folder.
     /// </summary>
     public bool Restores { get; init; }
 
-    /// <summary>Leaves out what starts work in each program and what that needs, so that its cost can be measured; a gap says so for each program.</summary>
+    /// <summary>True to skip the entry point analysis, in order to measure its cost. Each program then reports a gap.</summary>
     public bool SkipsEntries { get; init; }
 
-    /// <summary>Path of a binary log of a build of the scanned projects; its compiler calls are taken instead. Null for none.</summary>
+    /// <summary>The path of an MSBuild binary log from which to take the compiler arguments; null for none.</summary>
     public string? BinaryLog { get; init; }
 
-    /// <summary>Folder in which results are kept for a scan of the same inputs; null keeps none.</summary>
+    /// <summary>The folder in which results are cached; null to disable caching.</summary>
     public string? CacheFolder { get; init; }
 
-    /// <summary>The budget of the scan that this read is part of; null for a budget of its own with the default limit on steps.</summary>
+    /// <summary>The budget of the enclosing scan; null to use a new budget with the default step limit.</summary>
     public ScanBudget? Budget { get; init; }
 
-    /// <summary>Projects read at the same time; 0 for the number of processors.</summary>
+    /// <summary>The maximum number of projects to analyze concurrently; 0 for the number of processors.</summary>
     public int MaxParallelism { get; init; }
 
-    /// <summary>Folders with restored packages; null for those of this machine.</summary>
+    /// <summary>The folders that contain restored packages; null for the default folders of this machine.</summary>
     public ImmutableArray<string>? PackageFolders { get; init; }
 
-    /// <summary>The environment asked for, such as "Production"; its overlay is evidence even where its name is one of a developer's. Null for none in particular.</summary>
+    /// <summary>
+    /// The environment to analyze, such as "Production"; null for no specific one. Its configuration files are used even if its
+    /// name is that of a development environment.
+    /// </summary>
     public string? Environment { get; init; }
 
-    /// <summary>Host suffixes that belong to the owner of the code.</summary>
+    /// <summary>The DNS suffixes of hosts that belong to the owner of the code and are therefore not third parties.</summary>
     public ImmutableArray<string> InternalDomains { get; init; } = [];
 
-    /// <summary>Method names that add resilience besides the built-in ones.</summary>
+    /// <summary>The names of methods that add resilience to a client, in addition to the built-in ones.</summary>
     public ImmutableArray<string> ResilienceMethods { get; init; } = [];
 }
 
-/// <summary>How far reading has come.</summary>
-/// <param name="Done">Projects finished.</param>
-/// <param name="Total">Projects in all.</param>
-/// <param name="Project">The project just finished, relative to the root.</param>
-/// <param name="Slowest">Of those still being read the one that began first, relative to the root; null when there is none.</param>
+/// <summary>Reports the progress of a <see cref="CodeReader"/>.</summary>
+/// <param name="Done">The number of completed projects.</param>
+/// <param name="Total">The total number of projects.</param>
+/// <param name="Project">The relative path of the project that just completed.</param>
+/// <param name="Slowest">The relative path of the longest-running project in progress; null if there is none.</param>
 public readonly record struct CodeProgress(int Done, int Total, string Project, string? Slowest = null);

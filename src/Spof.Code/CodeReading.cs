@@ -13,7 +13,9 @@ using SpofAnalyzers.Code;
 
 namespace Spof.Code;
 
-/// <summary>One run of the reader: find, load, compile, extract. Each step works on all projects before the next begins.</summary>
+/// <summary>
+/// Runs one analysis: load, compile, extract and map. Each step completes for all projects before the next starts.
+/// </summary>
 internal sealed class CodeReading
 {
     private readonly ScanRoot _root;
@@ -47,11 +49,11 @@ internal sealed class CodeReading
         };
     }
 
-    /// <summary>The projects by path, once they are loaded.</summary>
+    /// <summary>The state of each loaded project, by full path.</summary>
     public IReadOnlyDictionary<string, ProjectReading> Readings => _readings;
 
-    /// <param name="discovery">What was found besides the projects.</param>
-    /// <param name="discovered">The projects of the folder, the solution or the project that was asked for.</param>
+    /// <param name="discovery">The discovery that found the projects, with its solutions and gaps.</param>
+    /// <param name="discovered">The projects to analyze.</param>
     public async Task<CodeModel> RunAsync(ProjectDiscovery discovery, IReadOnlyList<DiscoveredProject> discovered)
     {
         var order = await LoadAsync(discovery, discovered);
@@ -106,7 +108,7 @@ internal sealed class CodeReading
         };
     }
 
-    /// <summary>Finds, evaluates and parses the projects and sets their compilations up; nothing is bound yet.</summary>
+    /// <summary>Finds, evaluates and parses the projects, and creates their compilations without binding them.</summary>
     public async Task LoadAsync()
     {
         var discovery = new ProjectDiscovery(_root, _isExcluded);
@@ -138,15 +140,19 @@ internal sealed class CodeReading
         }
 
         var exact = new ExactProjects(_root, _gaps, projects);
-        projects =
-            _options.BinaryLog is { } log ? exact.FromLog(Path.GetFullPath(log), _parallel.CancellationToken)
-            : _options.IsExact ? await exact.EvaluateAsync(_parallel.CancellationToken)
-            : projects;
+        if (_options.BinaryLog is { } log)
+        {
+            projects = exact.FromLog(Path.GetFullPath(log), _parallel.CancellationToken);
+        }
+        else if (_options.IsExact)
+        {
+            projects = await exact.EvaluateAsync(_parallel.CancellationToken);
+        }
 
         return ProjectOrder.SortByReferences(_root, ProductionCode.Mark(RepositoryPackages.Join(projects, _packages, _root)));
     }
 
-    /// <summary>Projects with facts and what they reference; a test project that nobody needs is not even parsed.</summary>
+    /// <summary>Returns the non-test projects and their references. Other test projects are not parsed.</summary>
     private static ImmutableArray<ProjectFile> NeededForFacts(ProjectOrder order)
     {
         var needed = new HashSet<string>(ScanRoot.PathComparer);
@@ -187,7 +193,7 @@ internal sealed class CodeReading
             }));
     }
 
-    /// <summary>Only sets the compilations up, referenced ones first; binding happens when facts ask.</summary>
+    /// <summary>Creates the compilations, referenced projects first. Binding happens later, on demand.</summary>
     private void Compile(ProjectOrder order, ImmutableArray<ProjectFile> projects)
     {
         foreach (var project in projects)
@@ -257,7 +263,7 @@ internal sealed class CodeReading
         );
     }
 
-    /// <summary>Names the calls that the linker counts as endpoints that lead nowhere.</summary>
+    /// <summary>Returns a gap for each project with calls that the linker counts as unresolved endpoints.</summary>
     private IEnumerable<Gap> UnknownCalls() =>
         from reading in _readings.Values
         where reading.UnknownCalls > 0
@@ -267,7 +273,7 @@ internal sealed class CodeReading
             GapKind.Note
         );
 
-    /// <summary>Vendors that a program calls through packages of theirs, which name no address.</summary>
+    /// <summary>Returns a gap for each referenced vendor SDK whose calls are not analyzed.</summary>
     private IEnumerable<Gap> VendorCalls() =>
         from reading in _readings.Values
         where reading.RunsInServer
@@ -279,7 +285,7 @@ internal sealed class CodeReading
             $"Calls through '{package.Id}' are not analyzed, so the dependencies on {library.Vendor!.Host} are unknown. Declare them under 'links' in spof.yml."
         );
 
-    /// <summary>One project that cannot be read must not cost the others: whatever went wrong becomes a gap that names it.</summary>
+    /// <summary>Runs one phase for a project and reports any failure as a gap, so that the other projects continue.</summary>
     private void Guarded(ProjectFile project, string phase, Action<CancellationToken> read)
     {
         try

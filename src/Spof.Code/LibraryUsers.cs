@@ -3,8 +3,8 @@ using Spof.Code.Sources;
 namespace Spof.Code;
 
 /// <summary>
-/// Tells which projects may call a library: those that reference it, with all that runs in one process with them. Tests and app hosts run
-/// nothing of it in production.
+/// Finds the projects that can call a library: those that reference it, and all projects in the same process. Tests and AppHosts
+/// are excluded, because they do not run the library in production.
 /// </summary>
 internal sealed class LibraryUsers
 {
@@ -30,7 +30,7 @@ internal sealed class LibraryUsers
         }
     }
 
-    /// <summary>Empty for a program: nobody calls into it.</summary>
+    /// <summary>Returns the projects that can call a library. The result is empty for an executable.</summary>
     public IEnumerable<ProjectReading> UsersOfLibrary(ProjectReading library) =>
         library.File.OutputKind == OutputKind.DynamicallyLinkedLibrary
         && _together.TryGetValue(library.File.Path, out var together)

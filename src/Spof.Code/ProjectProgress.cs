@@ -2,16 +2,16 @@ using System.Diagnostics;
 
 namespace Spof.Code;
 
-/// <summary>Keeps which projects are being read, so that whoever waits learns which one takes long.</summary>
+/// <summary>Tracks the projects in progress, so that progress reports can name the slowest one.</summary>
 internal sealed class ProjectProgress(IProgress<CodeProgress>? progress, int total)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, long> _running = new(StringComparer.Ordinal);
     private int _done;
 
-    /// <summary>Does the work of one project and tells of its end, whatever that is.</summary>
-    /// <param name="project">The project, relative to the root.</param>
-    /// <param name="work">What to do.</param>
+    /// <summary>Runs the work for one project and then reports progress.</summary>
+    /// <param name="project">The relative path of the project.</param>
+    /// <param name="work">The work to run.</param>
     public void Run(string project, Action work)
     {
         lock (_lock)

@@ -10,7 +10,7 @@ using SpofAnalyzers.Rules;
 
 namespace Spof.Code;
 
-/// <summary>What is known of one project on its way from file to model.</summary>
+/// <summary>Holds the intermediate results for one project, from its project file to its code model.</summary>
 internal sealed class ProjectReading(ProjectFile file)
 {
     public ProjectFile File { get; } = file;
@@ -25,7 +25,9 @@ internal sealed class ProjectReading(ProjectFile file)
 
     public ProjectCatalogues Catalogues { get; set; } = ProjectCatalogues.None;
 
-    /// <summary>The library models that apply to the project. They include those of its catalogs after its facts are extracted.</summary>
+    /// <summary>
+    /// The library models that apply to the project. They include those of its catalogs after its facts are extracted.
+    /// </summary>
     public LibraryModels Models { get; private set; } = LibraryModels.BuiltIn;
 
     public CSharpCompilation? Compilation { get; set; }
@@ -36,14 +38,14 @@ internal sealed class ProjectReading(ProjectFile file)
 
     public ImmutableArray<StateHolder> State { get; private set; } = [];
 
-    /// <summary>What starts work in it, and what each needs.</summary>
+    /// <summary>The entry points of the program and their dependencies.</summary>
     public ProgramWork Work { get; set; } = ProgramWork.None;
 
     public ImmutableArray<CodeFinding> Findings { get; private set; } = [];
 
     public ImmutableArray<OpenFinding> OpenFindings { get; private set; } = [];
 
-    /// <summary>Rule ids of findings that the code suppresses or a configuration switches off, one for each.</summary>
+    /// <summary>The rule id of each finding that is suppressed in code or disabled by configuration.</summary>
     public ImmutableArray<string> Suppressed { get; private set; } = [];
 
     /// <summary>The domains that the project lists in <c>spof.internal_domains</c>.</summary>
@@ -52,7 +54,9 @@ internal sealed class ProjectReading(ProjectFile file)
     /// <summary>True when a web or worker project is this project or references it.</summary>
     public bool RunsInServer { get; set; }
 
-    /// <summary>Tests depend on nothing that a system in production would miss, and the rules about an app host need its library.</summary>
+    /// <summary>
+    /// False for tests, and for an AppHost whose Aspire.Hosting reference, which its rules require, is missing.
+    /// </summary>
     public bool HasFacts =>
         File.Kind != ProjectKind.Test
         && (
@@ -60,10 +64,10 @@ internal sealed class ProjectReading(ProjectFile file)
             || References.References.Any(r => Path.GetFileName(r.Display) == "Aspire.Hosting.dll")
         );
 
-    /// <summary>Calls that may name an endpoint and could neither be bound to a symbol nor told by their name.</summary>
+    /// <summary>The number of possible remote calls that could be neither bound to a symbol nor matched by name.</summary>
     public int UnknownCalls => Facts.Candidates - Facts.Bound - Facts.MatchedByName;
 
-    /// <summary>Returns what could not be read. An AppHost is evaluated without its packages.</summary>
+    /// <summary>Returns the gaps of the project. Reference gaps are omitted for an AppHost, which needs no packages.</summary>
     public IEnumerable<Gap> GetGaps(ScanRoot root) =>
         [
             .. File.Gaps,
@@ -75,7 +79,7 @@ internal sealed class ProjectReading(ProjectFile file)
             .. Work.Gaps,
         ];
 
-    /// <summary>Reports the missing packages that can make a remote call.</summary>
+    /// <summary>Returns a gap that lists the missing packages that can make remote calls.</summary>
     private IEnumerable<Gap> GetPackageGaps(ScanRoot root)
     {
         var packages = string.Join(", ", References.PackagesMissing.Where(id => !Models.IsLocalPackage(id)));
@@ -105,10 +109,11 @@ internal sealed class ProjectReading(ProjectFile file)
             ).WithSyntaxTreeOptionsProvider(AnalyzerConfig?.Severities)
         );
 
-    /// <param name="defaults">Settings that hold where the project's own files say nothing.</param>
-    /// <param name="environment">The environment asked for, whose files are evidence whatever else is said.</param>
-    /// <param name="users">Projects that run this one, where it is a library, with all that runs together with them.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <summary>Extracts the facts of the project and runs the code rules on them.</summary>
+    /// <param name="defaults">The settings to use where the project does not configure its own.</param>
+    /// <param name="environment">The requested environment, whose configuration files are never ignored.</param>
+    /// <param name="users">The projects that can call this one, if it is a library.</param>
+    /// <param name="cancellationToken">Cancels the analysis.</param>
     public void Extract(
         FactOptions defaults,
         string? environment,
@@ -143,32 +148,41 @@ internal sealed class ProjectReading(ProjectFile file)
         };
         Facts = FactExtractor.Extract(context, Sources.Written, cancellationToken);
         State = FactMap.StateOf(Facts, File);
-        var judged = CatalogueJudge
+        RunRules(context, Compilation, cancellationToken);
+    }
+
+    private void RunRules(FactContext context, CSharpCompilation compilation, CancellationToken cancellationToken)
+    {
+        var reported = CatalogueJudge
             .JudgeCompilation(context, Facts, Sources.Written, Configuration.Texts.Select(t => t.Path), cancellationToken)
-            .Select(f => f.In(Compilation))
+            .Select(f => f.In(compilation))
             .OfType<RuleFinding>()
             .ToArray();
-        var shown = judged.Select(f => Suppressions.Apply(f, Compilation)).ToArray();
-        Suppressed = [.. judged.Where((f, i) => shown[i] is null && !f.IsOpen).Select(f => f.Rule.Id)];
-        var mapped = shown
+        var afterSuppression = reported.Select(f => Suppressions.Apply(f, compilation)).ToArray();
+        Suppressed = [.. reported.Where((f, i) => afterSuppression[i] is null && !f.IsOpen).Select(f => f.Rule.Id)];
+        var mapped = afterSuppression
             .OfType<RuleFinding>()
-            .Select(f =>
-                (
-                    Said: f,
-                    Finding: FindingMap.ToCodeFinding(f, File.LogicalName) with
-                    {
-                        Stated = FindingMap.StatedOf(
-                            AcceptanceInCode.AcceptanceAt(f.Rule.Id, f.Location, Compilation, context.Model, cancellationToken)
-                        ),
-                    }
-                )
-            )
+            .Select(f => (Original: f, Finding: MapFinding(f)))
             .OrderBy(f => f.Finding.RuleId, StringComparer.Ordinal)
             .ThenBy(f => f.Finding.Evidence.FirstOrDefault()?.At)
             .ToArray();
-        var open = new OpenFindingMap(Compilation, cancellationToken);
-        Findings = [.. mapped.Where(f => !f.Said.IsOpen).Select(f => f.Finding)];
-        OpenFindings = [.. mapped.Select(f => open.ToOpenFinding(f.Said, f.Finding)).OfType<OpenFinding>()];
+        var mapper = new OpenFindingMap(compilation, cancellationToken);
+        Findings = [.. mapped.Where(f => !f.Original.IsOpen).Select(f => f.Finding)];
+        OpenFindings = [.. mapped.Select(f => mapper.ToOpenFinding(f.Original, f.Finding)).OfType<OpenFinding>()];
+
+        CodeFinding MapFinding(RuleFinding finding) =>
+            FindingMap.ToCodeFinding(finding, File.LogicalName) with
+            {
+                Stated = FindingMap.StatedOf(
+                    AcceptanceInCode.AcceptanceAt(
+                        finding.Rule.Id,
+                        finding.Location,
+                        compilation,
+                        context.Model,
+                        cancellationToken
+                    )
+                ),
+            };
     }
 
     private FactOptions OptionsOf(FactOptions defaults) =>
@@ -180,12 +194,12 @@ internal sealed class ProjectReading(ProjectFile file)
                 defaults
             );
 
-    /// <summary>Once it is known what the other projects use.</summary>
+    /// <summary>Maps the facts to dependencies. Call it after the uses of clients in other projects are known.</summary>
     public void Map() => Dependencies = FactMap.DependenciesOf(Facts, File);
 
     /// <summary>
-    /// Once its entries are known: a library registers what any of its programs may need, and a client that no work of this one leads to is no
-    /// finding of this one.
+    /// Removes the findings about clients that no entry point of this program calls, because a shared library can register
+    /// clients for other programs. Call it after the entry points are analyzed.
     /// </summary>
     public void LeaveOutIdleClients()
     {

@@ -4,8 +4,8 @@ using System.Runtime.InteropServices;
 namespace Spof.Files;
 
 /// <summary>
-/// An action that runs once: when it is disposed, or else when the process exits. A <c>finally</c> block does not run after
-/// <see cref="Environment.Exit"/>, or after a signal that the command does not answer in time.
+/// Runs an action once, on disposal or at process exit. A <c>finally</c> block is not enough, because it does not run after
+/// <see cref="Environment.Exit"/> or after a signal that the command does not handle in time.
 /// </summary>
 internal sealed class ExitCleanup : IDisposable
 {
@@ -20,7 +20,7 @@ internal sealed class ExitCleanup : IDisposable
     private readonly Action _action;
 
     /// <summary>Registers the action. At exit, later actions run first.</summary>
-    /// <param name="action">It must not wait for another thread that uses this class.</param>
+    /// <param name="action">The cleanup action. It must not wait for another thread that uses this class.</param>
     public ExitCleanup(Action action)
     {
         _action = action;
@@ -31,7 +31,9 @@ internal sealed class ExitCleanup : IDisposable
         }
     }
 
-    /// <summary>Registers the end of a child process and its descendants, which must not write to a folder that is being deleted.</summary>
+    /// <summary>
+    /// Registers a cleanup that kills a process tree, so that it cannot write to a folder that is being deleted.
+    /// </summary>
     public static ExitCleanup CreateForChild(Process child) =>
         new(() =>
         {
@@ -39,7 +41,7 @@ internal sealed class ExitCleanup : IDisposable
             child.WaitForExit(ChildExitTimeout);
         });
 
-    /// <summary>Runs a short step that the cleanup at exit must not overlap. Once the process is exiting, the call never returns.</summary>
+    /// <summary>Runs a short step under the cleanup lock. Once the process is exiting, the call never returns.</summary>
     public static T RunBeforeExit<T>(Func<T> step)
     {
         lock (Gate)
@@ -48,7 +50,9 @@ internal sealed class ExitCleanup : IDisposable
         }
     }
 
-    /// <summary>Runs the action unless it has already run. File system errors are ignored, so they do not hide the command's result.</summary>
+    /// <summary>
+    /// Runs the action if it has not run yet. I/O errors are ignored so that they do not hide the command result.
+    /// </summary>
     public void Dispose()
     {
         lock (Gate)
@@ -67,7 +71,7 @@ internal sealed class ExitCleanup : IDisposable
         }
     }
 
-    /// <summary>The command line handles SIGINT and SIGTERM, and then exits normally.</summary>
+    /// <summary>Subscribes to process exit, SIGHUP and SIGQUIT. The command line already handles SIGINT and SIGTERM.</summary>
     private static PosixSignalRegistration[] Subscribe()
     {
         AppDomain.CurrentDomain.ProcessExit += (_, _) => RunAll();
@@ -76,7 +80,9 @@ internal sealed class ExitCleanup : IDisposable
         );
     }
 
-    /// <summary>The lock is never released: other threads still run, and must not create files or report on deleted ones.</summary>
+    /// <summary>
+    /// Runs all pending actions. The lock is never released, so that other threads cannot create files or report deleted ones.
+    /// </summary>
     private static void RunAll()
     {
         Gate.Enter();

@@ -3,26 +3,30 @@ using Spof.Model;
 namespace Spof.Files;
 
 /// <summary>
-/// Lists the files of a folder and of those below it in a fixed order, without folders that a tool fills, and without following links
-/// out of the root.
+/// Enumerates files recursively in a deterministic order. Skips folders that build tools generate, and does not follow
+/// symbolic links out of the scan root.
 /// </summary>
 internal sealed class FolderWalk(ScanRoot root, ICollection<Gap> gaps)
 {
-    /// <summary>Decides by full path about folders that are not walked, besides those that a tool fills.</summary>
+    /// <summary>Returns true for the full path of a folder to skip in addition to tool output folders.</summary>
     public Func<string, bool> Skip { get; init; } = _ => false;
 
-    /// <summary>True to walk folders whose name begins with a dot, too.</summary>
+    /// <summary>Whether to enter folders whose names start with a dot.</summary>
     public bool WithHidden { get; init; }
 
-    /// <summary>Told of each folder whose files are left out because a tool wrote them.</summary>
+    /// <summary>Called with the path and entries of each folder whose files are skipped as tool output.</summary>
     public Action<string, IReadOnlyCollection<FileSystemInfo>> OnFilled { get; init; } = (_, _) => { };
 
-    /// <summary>Told of each link to a folder inside the root, by the full paths of both. That is walked where it really is: following the link would read it twice or for ever.</summary>
+    /// <summary>
+    /// Called with the full paths of each link to a folder inside the root and of its target. The link is not followed, because
+    /// that would visit the target twice or loop forever.
+    /// </summary>
     public Action<string, string> OnLink { get; init; } = (_, _) => { };
 
-    /// <param name="folder">Full path of where to start; it is read whatever it holds.</param>
-    /// <param name="cancellation">Stops the walk.</param>
-    /// <returns>Full paths, sorted folder by folder.</returns>
+    /// <summary>Enumerates the files in a folder and its subfolders.</summary>
+    /// <param name="folder">The full path of the starting folder, which is read regardless of its contents.</param>
+    /// <param name="cancellation">Cancels the enumeration.</param>
+    /// <returns>The full paths, sorted within each folder.</returns>
     public IEnumerable<string> Files(string folder, CancellationToken cancellation = default)
     {
         var pending = new Stack<(string Path, FolderUse Use)>();
@@ -97,6 +101,7 @@ internal sealed class FolderWalk(ScanRoot root, ICollection<Gap> gaps)
         && !Skip(folder.FullName)
         && IsInside(folder, "folder");
 
+    /// <summary>Returns false and reports a gap if the entry is a link that leaves the root or leads into tool output.</summary>
     private bool IsInside(FileSystemInfo entry, string word)
     {
         if (entry.LinkTarget is null || (root.Resolve(entry.FullName) is { } target && !IsGenerated(target)))
@@ -108,7 +113,7 @@ internal sealed class FolderWalk(ScanRoot root, ICollection<Gap> gaps)
         return false;
     }
 
-    /// <summary>True if a walk from the root would skip the path, because a build or a package manager filled its folder.</summary>
+    /// <summary>Returns true if a walk from the root would skip the path as output of a build or package manager.</summary>
     private bool IsGenerated(string path)
     {
         var (folder, use, isFilled) = (root.Path, (FolderUse?)FolderUse.Source, false);

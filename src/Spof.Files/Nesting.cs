@@ -1,29 +1,29 @@
 namespace Spof.Files;
 
 /// <summary>
-/// Rejects C# with deeply nested brackets or prefix operators before it is parsed, because the parser is slow on it. This check saves time.
-/// The guard against stack overflows is <see cref="LargeStack"/>.
+/// Rejects C# with deeply nested brackets or prefix operators before parsing, because the parser is slow on such code. This
+/// check only saves time; <see cref="LargeStack"/> guards against stack overflows.
 /// </summary>
 internal static class Nesting
 {
-    /// <summary>Far above what people write and far below what fills a stack.</summary>
+    /// <summary>The nesting limit, far above handwritten code and far below the depth that overflows the stack.</summary>
     public const int Limit = 500;
 
     /// <summary>
-    /// Reads characters, also those of comments and strings: to be wrong about a file that holds hundreds of unclosed brackets in its
-    /// texts costs that file, with a gap.
+    /// Finds the first position at which the text nests too deeply. Comments and strings are scanned too, so a file with hundreds
+    /// of unclosed brackets in its strings is a false positive and is skipped with a gap.
     /// </summary>
-    /// <param name="length">Of the text, in characters.</param>
-    /// <param name="copyTo">Its <see cref="string.CopyTo(int, char[], int, int)"/>.</param>
-    /// <returns>Where the text nests deeper than <see cref="Limit"/>; null when it never does.</returns>
+    /// <param name="length">The length of the text, in characters.</param>
+    /// <param name="copyTo">Copies part of the text, like <see cref="string.CopyTo(int, char[], int, int)"/>.</param>
+    /// <returns>The offset at which the nesting exceeds <see cref="Limit"/>, or null if it never does.</returns>
     public static int? TooDeepAt(int length, Action<int, char[], int, int> copyTo)
     {
         var depth = 0;
 
-        // "<" may be a comparison: it was one where something follows that no list of types holds.
+        // "<" may be a comparison, so the count is reset by any character that cannot occur in a type argument list.
         var angles = 0;
         var prefixes = 0;
-        // The calls of a chain nest too: those of each open bracket since its last separator or operator.
+        // Chained calls also nest in the syntax tree. Count them per bracket depth since the last separator or operator.
         var links = new int[Limit + 2];
         var buffer = new char[Math.Min(length, 8192)];
         for (var start = 0; start < length; start += buffer.Length)

@@ -5,9 +5,9 @@ using System.Text.RegularExpressions;
 namespace Spof.Files;
 
 /// <summary>
-/// Path patterns with <c>*</c> (within a segment), <c>**</c> (over segments) and <c>?</c>, matched without case against paths
-/// relative to the scanned root. A pattern without a slash matches in every folder; one that ends in a slash or in <c>/**</c>, a folder
-/// and everything below it.
+/// Matches root-relative paths against globs, ignoring case. <c>*</c> and <c>?</c> match within a segment and <c>**</c> matches
+/// across segments. A glob without a slash matches in every folder. A glob that ends in a slash or <c>/**</c> matches a folder
+/// and everything in it.
 /// </summary>
 internal sealed class PathPatterns
 {
@@ -25,7 +25,7 @@ internal sealed class PathPatterns
 
     public bool Match(string path) => Array.Exists(_patterns, p => p.IsMatch(path));
 
-    /// <summary>The same for full paths below a root.</summary>
+    /// <summary>Returns a predicate that matches full paths after making them relative to the scanned folder.</summary>
     public Func<string, bool> In(ScanRoot root) => fullPath => !IsEmpty && Match(root.Relative(fullPath));
 
     private static string Translate(string pattern)

@@ -1,12 +1,12 @@
 namespace Spof.Files;
 
 /// <summary>
-/// The new content of a file. It is written beside the file and replaces it in one step, so the file is never incomplete. Without
-/// <see cref="Commit"/>, the content is deleted when this is disposed or the process exits.
+/// Writes a temporary file next to a target file and then replaces the target atomically. Without a call to
+/// <see cref="Commit"/>, the temporary file is deleted on disposal or at process exit.
 /// </summary>
 internal sealed class PendingFile : IDisposable
 {
-    /// <summary>The end of the name of a file that is still being written.</summary>
+    /// <summary>The file extension of the temporary file.</summary>
     public const string Extension = ".partial";
 
     private readonly string _target;
@@ -40,14 +40,14 @@ internal sealed class PendingFile : IDisposable
             (new FileStream(path, options), new ExitCleanup(() => File.Delete(path)))
         );
 
-        // The umask can have removed permissions.
+        // The umask may have removed permissions.
         if (!OperatingSystem.IsWindows() && mode is { } wanted && File.GetUnixFileMode(Stream.SafeFileHandle) != wanted)
         {
             File.SetUnixFileMode(Stream.SafeFileHandle, wanted);
         }
     }
 
-    /// <summary>Receives the content. It can also be read.</summary>
+    /// <summary>The readable and writable stream of the temporary file.</summary>
     public FileStream Stream { get; }
 
     /// <summary>Closes the stream and replaces the file.</summary>

@@ -1,17 +1,19 @@
 namespace Spof.Files;
 
 /// <summary>
-/// Resolves symbolic links one path segment at a time, as the operating system does. <see cref="FileSystemInfo.ResolveLinkTarget"/> is
-/// not a substitute: it removes <c>..</c> from the text of a target, even after a segment that is another link.
+/// Resolves symbolic links one path segment at a time, as the operating system does. In contrast,
+/// <see cref="FileSystemInfo.ResolveLinkTarget"/> collapses <c>..</c> in a target even after a segment that is another link.
 /// </summary>
 internal static class RealPath
 {
-    /// <summary>More links than any supported system follows for one path.</summary>
+    /// <summary>The limit for links in one path. It is higher than the limit of any supported operating system.</summary>
     private const int MaxLinks = 64;
 
     private static readonly char[] Separators = [Path.DirectorySeparatorChar, Path.AltDirectorySeparatorChar];
 
-    /// <summary>Returns the full path, without links, that the system opens for a path. The file does not have to exist.</summary>
+    /// <summary>
+    /// Returns the full path, without links, that the system opens for a path. The file does not have to exist.
+    /// </summary>
     /// <returns>The path itself for a cycle of links, which cannot be opened. Null if the target cannot be determined.</returns>
     public static string? Resolve(string path)
     {
@@ -48,7 +50,7 @@ internal static class RealPath
             }
             else
             {
-                // Windows does remove ".." from the text of a target.
+                // Windows collapses ".." in a link target without resolving the preceding segment.
                 target = OperatingSystem.IsWindows() ? Path.GetFullPath(target, current) : target;
                 var top = Path.GetPathRoot(target) ?? "";
                 current = top.Length > 0 ? top : current;
@@ -68,7 +70,9 @@ internal static class RealPath
         }
     }
 
-    /// <summary>Reads the target of a link, or null for any other path. Returns false if the runtime cannot read it exactly.</summary>
+    /// <summary>
+    /// Reads the target of a link, or null for any other path. Returns false if the runtime cannot read it exactly.
+    /// </summary>
     private static bool TryReadLink(string path, out string? target)
     {
         target = null;
@@ -81,7 +85,7 @@ internal static class RealPath
         }
         catch (UnauthorizedAccessException)
         {
-            // The system cannot pass through this path either.
+            // The operating system cannot traverse this path either.
             return true;
         }
         catch (IOException)

@@ -3,10 +3,10 @@ using System.Xml;
 
 namespace Spof.Files;
 
-/// <summary>Says why something could not be read, without the machine path that exception messages carry.</summary>
+/// <summary>Describes why a file could not be read, without the absolute paths that exception messages contain.</summary>
 internal static class Reasons
 {
-    /// <summary>Returns true for the exceptions that an unreadable or malformed file causes. Any other exception is a bug in this tool.</summary>
+    /// <summary>Returns true for exceptions that an unreadable or malformed file causes. Any other exception is a bug.</summary>
     public static bool IsCausedByInput(Exception exception) =>
         exception is IOException or UnauthorizedAccessException or XmlException or JsonException or InvalidDataException;
 

@@ -5,12 +5,13 @@ using System.Text;
 namespace Spof.Files;
 
 /// <summary>
-/// Opens files of a scanned tree that have content of their own. A pipe, socket or device is not opened: a pipe without a writer would
-/// block for ever, and a device might never end.
+/// Opens only regular files. Pipes, sockets and devices are rejected, because a pipe without a writer blocks forever and a
+/// device may never reach the end of its data.
 /// </summary>
 internal static class RegularFile
 {
-    /// <exception cref="IOException">The file does not exist, is no regular file, or cannot be opened.</exception>
+    /// <summary>Opens a regular file for reading.</summary>
+    /// <exception cref="IOException">The file does not exist, is not a regular file, or cannot be opened.</exception>
     /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>
     public static FileStream OpenRead(string path)
     {
@@ -18,7 +19,10 @@ internal static class RegularFile
         return File.OpenRead(path);
     }
 
-    /// <summary>All text of an opened file: UTF-8, unless a byte order mark says something else. A reader would copy it three times.</summary>
+    /// <summary>
+    /// Reads a whole file as UTF-8, unless a byte order mark specifies another encoding. Avoids the three copies that a
+    /// <see cref="StreamReader"/> would make.
+    /// </summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static string ReadText(FileStream file)
     {
@@ -33,20 +37,20 @@ internal static class RegularFile
         return text;
     }
 
-    /// <summary>Makes sure that opening the file does not block.</summary>
-    /// <exception cref="IOException">The file does not exist or is no regular file.</exception>
+    /// <summary>Verifies that the path is a regular file, so that opening it cannot block.</summary>
+    /// <exception cref="IOException">The file does not exist or is not a regular file.</exception>
     public static void Require(string path)
     {
         var target = new FileInfo(path).LinkTarget is null ? path : RealPath.Resolve(path) ?? path;
 
-        // Everything but a regular file has the length 0, so that only empty files need the second look.
+        // Special files always have length 0, so only empty files need the type check.
         if (!OperatingSystem.IsWindows() && new FileInfo(target).Length == 0 && TypeOf(target) != TarEntryType.RegularFile)
         {
             throw new IOException("The file is not a regular file.");
         }
     }
 
-    /// <summary>The type of an empty file. What goes into an archive is the one place where the platform tells it without opening the file.</summary>
+    /// <summary>Returns the type of an empty file. Only the tar API exposes the type without opening the file.</summary>
     private static TarEntryType? TypeOf(string path)
     {
         using var archive = new MemoryStream();

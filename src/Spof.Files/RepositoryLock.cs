@@ -1,6 +1,6 @@
 namespace Spof.Files;
 
-/// <summary>Lets one command at a time change the files of a repository. The system releases the lock when its process ends.</summary>
+/// <summary>Allows one command at a time to change a repository. The lock is also released when its process ends.</summary>
 internal static class RepositoryLock
 {
     /// <summary>The name of the lock file, which exists in the root while a command holds the lock.</summary>

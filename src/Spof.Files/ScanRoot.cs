@@ -4,8 +4,8 @@ using Spof.Model;
 namespace Spof.Files;
 
 /// <summary>
-/// The root of what may be read. Project files, sources and configuration are read below it and nowhere else; a path that leaves it,
-/// also through a link, is not followed. Only here are full paths turned into the relative ones that the model carries.
+/// Represents the folder tree that a scan may read. Paths that leave it, directly or through a symbolic link, are not followed.
+/// This class also converts full paths into the relative paths that the model stores.
 /// </summary>
 internal sealed class ScanRoot
 {
@@ -16,8 +16,9 @@ internal sealed class ScanRoot
     private readonly string _realPath;
     private readonly string _realFolder;
 
-    /// <param name="path">The root.</param>
-    /// <param name="folder">The scanned folder, inside the root; null for the root itself.</param>
+    /// <summary>Initializes a scan root.</summary>
+    /// <param name="path">The path of the root folder.</param>
+    /// <param name="folder">The folder to scan, inside the root, or null to scan the root itself.</param>
     public ScanRoot(string path, string? folder = null)
     {
         Path = System.IO.Path.TrimEndingDirectorySeparator(System.IO.Path.GetFullPath(path));
@@ -26,21 +27,21 @@ internal sealed class ScanRoot
         _realFolder = RealDirectory(Folder) ?? Folder;
     }
 
-    /// <summary>Full path without a trailing separator.</summary>
+    /// <summary>The full path of the root, without a trailing separator.</summary>
     public string Path { get; }
 
-    /// <summary>Full path of the scanned folder, without a trailing separator.</summary>
+    /// <summary>The full path of the scanned folder, without a trailing separator.</summary>
     public string Folder { get; }
 
     public static StringComparer PathComparer { get; } = StringComparer.FromComparison(PathComparison);
 
     /// <summary>
-    /// True if the path is below the root, both as it is written and with its links resolved. The contents of folders such as
+    /// Returns true if the path is under the root, both as written and with its links resolved. The contents of folders such as
     /// <c>.git</c> and <c>node_modules</c> are not part of the root.
     /// </summary>
     public bool Contains(string fullPath) => Resolve(fullPath) is not null;
 
-    /// <summary>Returns the path without the links below the root, or null if the root does not contain it.</summary>
+    /// <summary>Returns the path with the links under the root resolved, or null if the root does not contain it.</summary>
     public string? Resolve(string fullPath)
     {
         if (!IsBelow(Path, fullPath) || ResolveLinks(fullPath) is not { } real || !IsBelow(_realPath, real))
@@ -48,14 +49,14 @@ internal sealed class ScanRoot
             return null;
         }
 
-        // Without a link, such a folder itself may be named, for example to test whether it exists.
+        // The last segment may be an ignored folder such as .git, for example in an Exists condition, unless a link leads to it.
         var resolved = Rebase(real, _realPath, Path);
         var isLinked = !PathComparer.Equals(resolved, System.IO.Path.TrimEndingDirectorySeparator(fullPath));
         var checkedNames = ListNames(real).SkipLast(isLinked ? 0 : 1);
         return checkedNames.Any(ToolFolders.IsOne) ? null : resolved;
     }
 
-    /// <summary>True if the path is written below the root, but a link leads it to a place that the root does not contain.</summary>
+    /// <summary>Returns true if the path is under the root as written, but a link makes it resolve to outside the root.</summary>
     public bool IsEscapedBy(string fullPath) =>
         IsBelow(Path, fullPath) && !Contains(fullPath) && ResolveLinks(fullPath) != Rebase(fullPath, Path, _realPath);
 
@@ -69,7 +70,9 @@ internal sealed class ScanRoot
         return new Gap(At(fullPath), $"The {kind} is a link {target}; not followed.");
     }
 
-    /// <summary>Path relative to the scanned folder with forward slashes; only the file name when it lies outside of the root.</summary>
+    /// <summary>
+    /// Returns the path relative to the scanned folder, with forward slashes, or only the file name if it is outside the root.
+    /// </summary>
     public string Relative(string fullPath)
     {
         return IsBelow(Path, fullPath)
@@ -79,11 +82,11 @@ internal sealed class ScanRoot
 
     public SourcePosition At(string fullPath, int line = 1, int column = 1) => new(Relative(fullPath), line, column);
 
-    /// <summary>Full path of what is asked for: a folder or file, relative to the scanned folder, or that folder itself.</summary>
+    /// <summary>Returns the full path for a path relative to the scanned folder, or that folder itself for null.</summary>
     public string Target(string? path) =>
         path is null ? Folder : System.IO.Path.TrimEndingDirectorySeparator(System.IO.Path.GetFullPath(path, Folder));
 
-    /// <summary>The nearest file of that name in the folder or above, not beyond the root; null when there is none.</summary>
+    /// <summary>Returns the nearest file with this name in the folder or an ancestor within the root, or null.</summary>
     public string? FileAbove(string file, string folder)
     {
         for (
@@ -101,15 +104,15 @@ internal sealed class ScanRoot
         return null;
     }
 
-    /// <summary>Joins a path as project files write them, with either slash, to a folder.</summary>
+    /// <summary>Returns the full path for a path that is relative to a directory and may use either kind of slash.</summary>
     public static string Combine(string directory, string path) =>
         System.IO.Path.GetFullPath(System.IO.Path.Combine(directory, Native(path)));
 
-    /// <summary>The path with the separators of this system.</summary>
+    /// <summary>Returns the path with the directory separators of the current operating system.</summary>
     public static string Native(string path) =>
         System.IO.Path.DirectorySeparatorChar == '\\' ? path.Replace('/', '\\') : path.Replace('\\', '/');
 
-    /// <summary>True for a folder itself and for what lies in it at any depth, as the full paths say.</summary>
+    /// <summary>Returns true if the path is the folder itself or a descendant. Links are not resolved.</summary>
     public static bool IsBelow(string root, string path) =>
         path.StartsWith(root, PathComparison)
         && (
@@ -123,7 +126,7 @@ internal sealed class ScanRoot
             System.IO.Path.Join(to, path.AsSpan(from.Length).TrimStart(System.IO.Path.DirectorySeparatorChar))
         );
 
-    /// <summary>Lists the segments below the scanned folder, which the user chose, or else those below the root.</summary>
+    /// <summary>Returns the path segments below the scanned folder or, for a path outside it, below the root.</summary>
     private string[] ListNames(string realPath)
     {
         var top = IsBelow(_realFolder, realPath) ? _realFolder : _realPath;

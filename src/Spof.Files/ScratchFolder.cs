@@ -3,14 +3,16 @@ namespace Spof.Files;
 /// <summary>A private temporary folder. It is deleted when it is disposed, or else when the process exits.</summary>
 internal sealed class ScratchFolder : IDisposable
 {
-    /// <summary>Another thread can add a file while the folder is deleted at exit.</summary>
+    /// <summary>
+    /// The number of deletion attempts. Another thread can add a file while the folder is being deleted at exit.
+    /// </summary>
     private const int DeleteAttempts = 5;
 
     private readonly ExitCleanup _cleanup;
 
     /// <summary>Creates the folder.</summary>
-    /// <param name="prefix">The start of its name.</param>
-    /// <exception cref="IOException">It cannot be created.</exception>
+    /// <param name="prefix">The prefix of the folder name.</param>
+    /// <exception cref="IOException">The folder cannot be created.</exception>
     public ScratchFolder(string prefix) =>
         (Path, _cleanup) = ExitCleanup.RunBeforeExit(() =>
         {

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Files;
 
-/// <summary>What the names of a folder and of those above it say that it may hold.</summary>
+/// <summary>Specifies the content that a folder may have, based on its name and the names of its ancestors.</summary>
 internal enum FolderUse
 {
     Source,
@@ -15,12 +15,12 @@ internal enum FolderUse
 }
 
 /// <summary>
-/// Folders that a tool fills and fills again, so that nothing in them is a source. A few have names that nobody gives to anything else.
-/// <c>bin</c>, <c>obj</c>, <c>artifacts</c> and <c>packages</c> may as well be the home of a product: there, what a folder holds decides.
+/// Detects folders that tools generate and that contain no sources. Some are recognized by name. <c>bin</c>, <c>obj</c>,
+/// <c>artifacts</c> and <c>packages</c> can also contain product code, so they are classified by their contents.
 /// </summary>
 internal static partial class ToolFolders
 {
-    /// <summary>Where the AWS CDK writes its templates.</summary>
+    /// <summary>The folder that the AWS CDK writes its templates to.</summary>
     public const string CdkOutput = "cdk.out";
 
     private static readonly HashSet<string> Names = new(StringComparer.OrdinalIgnoreCase)
@@ -37,20 +37,23 @@ internal static partial class ToolFolders
 
     private static readonly string[] BuildEndings = [".dll", ".exe", ".pdb", ".cache", ".deps.json", ".FileListAbsolute.txt"];
 
-    /// <summary>True for a folder that holds no source, whatever lies in it.</summary>
+    /// <summary>Returns true for the name of a folder that is skipped regardless of its contents.</summary>
     public static bool IsOne(string name) => Names.Contains(name);
 
-    /// <summary>What a folder may hold.</summary>
-    /// <param name="above">The same of the folder that it lies in.</param>
-    /// <param name="name">Its name.</param>
-    public static FolderUse UseOf(FolderUse above, string name) =>
-        IsHome(name)
-            ? name.Equals("packages", StringComparison.OrdinalIgnoreCase)
-                ? FolderUse.Packages
-                : FolderUse.BuildOutput
-            : above;
+    /// <summary>Returns the content that a folder may have, given its name and the kind of its parent.</summary>
+    public static FolderUse UseOf(FolderUse above, string name)
+    {
+        if (!IsHome(name))
+        {
+            return above;
+        }
 
-    /// <summary>Full paths of what is read in a folder although a tool has filled it.</summary>
+        return name.Equals("packages", StringComparison.OrdinalIgnoreCase) ? FolderUse.Packages : FolderUse.BuildOutput;
+    }
+
+    /// <summary>
+    /// Returns the full paths of the templates in a <c>cdk.out</c> folder, which are read despite being generated.
+    /// </summary>
     public static IEnumerable<string> Synthesised(string folder, IEnumerable<FileSystemInfo> entries) =>
         entries
             .Where(e =>
@@ -60,13 +63,13 @@ internal static partial class ToolFolders
             )
             .Select(e => e.FullName);
 
-    /// <summary>Tells from what lies in a folder whether a tool filled it: with what a build writes, or with a restored package.</summary>
-    /// <param name="use">What it may hold.</param>
-    /// <param name="name">Its name.</param>
-    /// <param name="entries">All that lies directly in it.</param>
+    /// <summary>Determines from its entries whether a folder contains build output or a restored package.</summary>
+    /// <param name="use">The content that the folder may have.</param>
+    /// <param name="name">The name of the folder.</param>
+    /// <param name="entries">The direct children of the folder.</param>
     /// <returns>
-    /// Whether its files are no sources, and what the folders in it may hold: null when they are part of what the tool wrote. Beside the
-    /// output in <c>bin</c> itself, somebody's folders may stand; a folder with a project in it is a home of sources from there on.
+    /// Whether the files are tool output, and the content kind of the subfolders, or null if they are tool output too. Subfolders
+    /// directly in a folder such as <c>bin</c> are classified separately. A folder with a project file always contains sources.
     /// </returns>
     public static (bool IsFilled, FolderUse? Below) JudgeFolder(
         FolderUse use,
@@ -97,7 +100,7 @@ internal static partial class ToolFolders
         return (isFilled, isFilled && !isHome ? null : use);
     }
 
-    /// <summary>True for a folder whose own name says what it may hold.</summary>
+    /// <summary>Returns true for a conventional name of a build output or package folder.</summary>
     private static bool IsHome(string name) =>
         name.Equals("bin", StringComparison.OrdinalIgnoreCase)
         || name.Equals("obj", StringComparison.OrdinalIgnoreCase)
@@ -106,7 +109,7 @@ internal static partial class ToolFolders
 
     private static bool IsProject(string name) => name.EndsWith("proj", StringComparison.OrdinalIgnoreCase);
 
-    // ".g." is what MSBuild and Visual Studio put into the names of generated files, "docker-compose.vs.debug.g.yml" among them.
+    // MSBuild and Visual Studio put ".g." in the names of generated files, such as "docker-compose.vs.debug.g.yml".
     private static bool IsBuilt(string name) =>
         Array.Exists(BuildEndings, e => name.EndsWith(e, StringComparison.OrdinalIgnoreCase))
         || name.Contains(".g.", StringComparison.OrdinalIgnoreCase)
@@ -117,7 +120,7 @@ internal static partial class ToolFolders
         || name.EndsWith(".nuspec", StringComparison.OrdinalIgnoreCase)
         || name.Equals(".nupkg.metadata", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>"Newtonsoft.Json.13.0.3", as <c>packages.config</c> restores it.</summary>
+    /// <summary>Matches a folder name that a <c>packages.config</c> restore creates, such as "Newtonsoft.Json.13.0.3".</summary>
     [GeneratedRegex(@"\w(\.\d+){3,4}(-[\w.-]+)?$", RegexOptions.CultureInvariant)]
     private static partial Regex RestoredName();
 }

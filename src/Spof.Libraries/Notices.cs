@@ -1,6 +1,6 @@
 namespace Spof.Libraries;
 
-/// <summary>Says whose work the reference assemblies are, and under which licence they may travel with the tool.</summary>
+/// <summary>Generates the copyright and license notices for the reference assemblies that are bundled with the tool.</summary>
 internal static class Notices
 {
     private const string Head = """
@@ -17,16 +17,17 @@ internal static class Notices
         Markdig: BSD-2-Clause. Copyright (c) Alexandre Mutel.
         """;
 
-    /// <summary>Licences that were read because the packages state no name of one.</summary>
+    /// <summary>The licenses of packages whose manifests have no license expression, keyed by package ID.</summary>
     private static readonly Dictionary<string, string> Read = new()
     {
         ["starkbank-ecdsa"] = "MIT",
         ["Stripe.net"] = "Apache-2.0",
     };
 
-    /// <param name="packages">The packages that travel with the tool.</param>
-    /// <param name="licences">Folder with the texts of the licences that let them.</param>
-    /// <exception cref="InvalidOperationException">The licence of a package is not among them.</exception>
+    /// <summary>Returns the text of the third-party notices file.</summary>
+    /// <param name="packages">The bundled packages.</param>
+    /// <param name="licences">The folder that contains the texts of the approved licenses.</param>
+    /// <exception cref="InvalidOperationException">The license of a package is not approved.</exception>
     public static string Write(IEnumerable<RestoredPackage> packages, string licences)
     {
         var licensed = packages
@@ -39,7 +40,7 @@ internal static class Notices
         );
         var texts = licensed
             .Select(l => l.Licence)
-            // Markdig is named in the head, and its license requires the text.
+            // Markdig is listed in the preamble, and its license requires the full text.
             .Append("BSD-2-Clause")
             .Distinct()
             .Order(StringComparer.Ordinal)
@@ -49,7 +50,7 @@ internal static class Notices
 
     private static string LicenceOf(RestoredPackage package, string licences)
     {
-        // Of several to choose from, the first is taken.
+        // If the license expression offers a choice, use the first license.
         var licence = Read.GetValueOrDefault(package.Id) ?? package.About("license")?.Value.Split(" OR ")[0];
         return licence is not null && File.Exists(TextOf(licence, licences))
             ? licence

@@ -1,7 +1,7 @@
 using Mono.Cecil;
 using Spof.Libraries;
 
-// Arguments: project.assets.json, a list of the assemblies that the project compiles against, and where to write.
+// Arguments: the path of project.assets.json, a file that lists the project's references, and the output folder.
 var (packages, references, output) = (RestoredPackage.ReadAll(args[0]), File.ReadAllLines(args[1]), args[2]);
 if (Directory.Exists(output))
 {
@@ -14,15 +14,15 @@ foreach (var folder in references.Concat(packages.SelectMany(p => p.Assemblies))
     resolver.AddSearchDirectory(folder);
 }
 
-// The libraries, and the packages whose types their public surfaces mention.
+// Bundle the libraries and every package whose types appear in their public API.
 var byId = packages.ToLookup(p => p.Id, StringComparer.OrdinalIgnoreCase);
 var byAssembly = packages
     .SelectMany(p => p.Assemblies, (p, a) => (Package: p, Name: Path.GetFileNameWithoutExtension(a)))
     .DistinctBy(p => p.Name)
     .ToDictionary(p => p.Name, p => p.Package);
 var shipped = new HashSet<RestoredPackage>();
-var open = new Queue<RestoredPackage>(packages.Where(p => p.IsLibrary));
-while (open.TryDequeue(out var package))
+var pending = new Queue<RestoredPackage>(packages.Where(p => p.IsLibrary));
+while (pending.TryDequeue(out var package))
 {
     if (shipped.Add(package))
     {
@@ -32,7 +32,7 @@ while (open.TryDequeue(out var package))
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
             foreach (var mentioned in ReferenceAssembly.Write(assembly, resolver, path).Where(byAssembly.ContainsKey))
             {
-                open.Enqueue(byAssembly[mentioned]);
+                pending.Enqueue(byAssembly[mentioned]);
             }
         }
     }
@@ -45,7 +45,7 @@ foreach (var declared in StandIns.Declared.Keys)
 
 File.WriteAllText(Path.Combine(output, "THIRD-PARTY-NOTICES.txt"), Notices.Write(shipped, "Licences"));
 
-// One package a line: id, version, assemblies, and the packages that come with it.
+// The index has one package per line: ID, version, assemblies and dependency IDs.
 var shippedIds = shipped.Select(p => p.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
 var lines = shipped
     .Select(p => Line(p.Id, p.Version, p.Assemblies.Select(a => FileOf(p, a)), Brought(p.Dependencies)))
@@ -61,10 +61,10 @@ File.WriteAllLines(Path.Combine(output, "index.txt"), lines.Order(StringComparer
 static string Line(string id, string version, IEnumerable<string> assemblies, IEnumerable<string> brings) =>
     string.Join('\t', id, version, string.Join(',', assemblies), string.Join(',', brings));
 
-// The second version of a library lies in a folder of its own.
+// Each additional version of a library is written to a subfolder.
 string FileOf(RestoredPackage package, string assembly) =>
     Path.Combine(package == byId[package.Id].First() ? "" : package.Version, Path.GetFileName(assembly));
 
-// What is not shipped itself may bring something that is.
+// A dependency that is not bundled may itself depend on a bundled package.
 IEnumerable<string> Brought(IEnumerable<string> dependencies) =>
     dependencies.SelectMany(d => shippedIds.Contains(d) ? [d] : byId[d].SelectMany(p => Brought(p.Dependencies))).Distinct();

@@ -3,13 +3,14 @@ using Mono.Cecil.Cil;
 
 namespace Spof.Libraries;
 
-/// <summary>Turns an assembly into one that code compiles against and nothing else: what others can see of it, without method bodies.</summary>
+/// <summary>Converts an assembly into a reference assembly that has only the public API and no method bodies.</summary>
 internal static class ReferenceAssembly
 {
-    /// <param name="assembly">Path of the assembly.</param>
-    /// <param name="resolver">Finds the assemblies that it mentions; values of attributes may be of their types.</param>
-    /// <param name="path">Where to write it.</param>
-    /// <returns>Names of the assemblies that its public surface mentions.</returns>
+    /// <summary>Writes the reference assembly for an assembly.</summary>
+    /// <param name="assembly">The path of the original assembly.</param>
+    /// <param name="resolver">Resolves referenced assemblies, which attribute arguments may need.</param>
+    /// <param name="path">The path of the file to write.</param>
+    /// <returns>The names of the assemblies that the public API references.</returns>
     public static IReadOnlySet<string> Write(string assembly, IAssemblyResolver resolver, string path)
     {
         using (
@@ -31,7 +32,8 @@ internal static class ReferenceAssembly
     {
         module.Resources.Clear();
 
-        // It stands beside packages of any version, and the compiler binds no call where a reference asks for a higher one than there is.
+        // The assembly is used together with packages of any version, and calls do not bind if a reference requires a higher
+        // version than is available. So declare the highest version and require the lowest.
         module.Assembly.Name.Version = new Version(ushort.MaxValue - 1, 0, 0, 0);
         foreach (var reference in module.AssemblyReferences)
         {
@@ -100,7 +102,7 @@ internal static class ReferenceAssembly
         }
     }
 
-    /// <summary>What the compiler puts into an assembly for its own attributes and modifiers is internal, and mentioned by what is public.</summary>
+    /// <summary>Returns true for visible types and for the embedded compiler types that the public API references.</summary>
     private static bool IsKept(TypeDefinition type) =>
         type.Name == "<Module>"
         || type.Namespace == "System.Runtime.CompilerServices"
@@ -111,7 +113,9 @@ internal static class ReferenceAssembly
 
     private static bool IsVisible(MethodDefinition method) => method.IsPublic || method.IsFamily || method.IsFamilyOrAssembly;
 
-    /// <summary>Keeps what decides how a call binds: extension methods, optional and variable parameters, indexers, names in tuples.</summary>
+    /// <summary>
+    /// Keeps only attributes that affect binding: extension methods, optional parameters, indexers, tuple names.
+    /// </summary>
     private static void KeepAttributes(ICustomAttributeProvider provider)
     {
         if (provider.HasCustomAttributes)

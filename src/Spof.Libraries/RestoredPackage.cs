@@ -3,15 +3,15 @@ using System.Xml.Linq;
 
 namespace Spof.Libraries;
 
-/// <summary>A package in the package folder.</summary>
-/// <param name="Id">Package id.</param>
-/// <param name="Version">Its version.</param>
-/// <param name="Folder">Full path of the folder that holds it.</param>
-/// <param name="Assemblies">Full paths of the assemblies to compile against.</param>
-/// <param name="IsLibrary">True when the project asks for it as a library: not for what the program itself needs, nor for what others bring.</param>
+/// <summary>Represents a package that was restored for this project.</summary>
+/// <param name="Id">The package ID.</param>
+/// <param name="Version">The package version.</param>
+/// <param name="Folder">The full path of the package folder.</param>
+/// <param name="Assemblies">The full paths of the assemblies to compile against.</param>
+/// <param name="IsLibrary">Whether it is a library to bundle, as opposed to a build-time or transitive dependency.</param>
 internal sealed record RestoredPackage(string Id, string Version, string Folder, string[] Assemblies, bool IsLibrary)
 {
-    /// <summary>The frameworks whose assemblies a project for .NET 10 can read, best first.</summary>
+    /// <summary>The target frameworks that a .NET 10 project can reference, in order of preference.</summary>
     private static readonly string[] Frameworks =
     [
         "net10.0",
@@ -28,15 +28,15 @@ internal sealed record RestoredPackage(string Id, string Version, string Folder,
         .. XDocument.Load(Path.Combine(Folder, Id.ToLowerInvariant() + ".nuspec")).Descendants(),
     ];
 
-    /// <summary>Ids of the packages that it depends on, whatever the framework.</summary>
+    /// <summary>The IDs of the package's dependencies for all target frameworks.</summary>
     public IEnumerable<string> Dependencies =>
         _manifest.Where(e => e.Name.LocalName == "dependency").Select(e => e.Attribute("id")!.Value).Distinct();
 
-    /// <summary>An element of its manifest, such as <c>license</c>; null when it has none.</summary>
+    /// <summary>Returns an element of the <c>.nuspec</c> file, such as <c>license</c>, or null if there is none.</summary>
     public XElement? About(string name) => _manifest.FirstOrDefault(e => e.Name.LocalName == name);
 
     /// <summary>
-    /// All packages that <c>project.assets.json</c> tells of: those that the project compiles against, then those that were only downloaded.
+    /// Reads all packages from <c>project.assets.json</c>: first the referenced packages, then the download-only ones.
     /// </summary>
     public static IReadOnlyList<RestoredPackage> ReadAll(string assetsFile)
     {
@@ -53,14 +53,9 @@ internal sealed record RestoredPackage(string Id, string Version, string Folder,
 
         var packages = new List<RestoredPackage>();
 
-        // Who publishes for a runtime restores a second target, "net10.0/linux-x64".
-        foreach (
-            var package in assets
-                .GetProperty("targets")
-                .EnumerateObject()
-                .Single(t => !t.Name.Contains('/'))
-                .Value.EnumerateObject()
-        )
+        // Publishing for a specific runtime adds a second target, such as "net10.0/linux-x64".
+        var target = assets.GetProperty("targets").EnumerateObject().Single(t => !t.Name.Contains('/'));
+        foreach (var package in target.Value.EnumerateObject())
         {
             var (id, version) = (package.Name.Split('/')[0], package.Name.Split('/')[1]);
             var folder = FolderOf(id, version);
@@ -80,7 +75,7 @@ internal sealed record RestoredPackage(string Id, string Version, string Folder,
 
         foreach (var download in project.GetProperty("downloadDependencies").EnumerateArray())
         {
-            // An exact version reads "[1.0.0, 1.0.0]".
+            // An exact version is written as "[1.0.0, 1.0.0]".
             var id = download.GetProperty("name").GetString()!;
             var version = download.GetProperty("version").GetString()!.Trim('[', ']').Split(',')[0];
             var folder = FolderOf(id, version);

@@ -1,9 +1,12 @@
 namespace Spof.Libraries;
 
-/// <summary>Packages whose own assemblies do not travel with the tool, and what stands in for them.</summary>
+/// <summary>Lists the packages whose own assemblies are not bundled with the tool, and their replacements.</summary>
 internal static class StandIns
 {
-    /// <summary>Declarations written by hand, and the packages that they declare: their licences do not let us bring the assemblies along, or no registry that we build with has them.</summary>
+    /// <summary>
+    /// Maps each handwritten stub assembly to the packages that it replaces. Those packages cannot be redistributed under their
+    /// licenses or are not available from the feeds that the build uses.
+    /// </summary>
     public static readonly Dictionary<string, string[]> Declared = new()
     {
         ["Hangfire.Core"] =
@@ -20,7 +23,7 @@ internal static class StandIns
         ["MySql.EntityFrameworkCore"] = ["MySql.EntityFrameworkCore"],
     };
 
-    /// <summary>Packages that are known for the libraries that they bring: when they are missing, those are, too.</summary>
+    /// <summary>Maps a package to the libraries that it depends on, which are also needed when the package is missing.</summary>
     public static readonly Dictionary<string, string[]> Brings = new()
     {
         ["Aspire.Confluent.Kafka"] = ["Confluent.Kafka"],

@@ -1,6 +1,6 @@
 namespace Spof.Linking;
 
-/// <summary>What is taken for granted because no input says it; each is shown to the user.</summary>
+/// <summary>Collects the assumptions that the analysis makes where the inputs give no information, for the report.</summary>
 internal static class Assumptions
 {
     public static ImmutableArray<Assumption> AssumptionsOfTargets(

@@ -1,19 +1,21 @@
 namespace Spof.Linking;
 
-/// <summary>How the two sides are joined.</summary>
+/// <summary>Specifies options for linking the code model with the manifest model.</summary>
 public sealed record LinkOptions
 {
-    /// <summary>Name of the system when neither <c>spof.yml</c> nor a solution names it.</summary>
+    /// <summary>The name of the system if neither <c>spof.yml</c> nor a solution specifies one.</summary>
     public required string SystemName { get; init; }
 
     public SpofSettings Settings { get; init; } = SpofSettings.Default;
 
-    /// <summary>Environment asked for on the command line; null for each workload's own, else Production.</summary>
+    /// <summary>
+    /// The environment from the command line, or null to use each workload's own, which defaults to Production.
+    /// </summary>
     public string? Environment { get; init; }
 
-    /// <summary>Id or name of the only target to judge; null for the default choice.</summary>
+    /// <summary>The ID or name of the only target to analyze, or null to select the targets automatically.</summary>
     public string? JudgedTarget { get; init; }
 
-    /// <summary>True where the repository is one part of a system, so that what nothing in it answers to is left open for the others.</summary>
+    /// <summary>Whether the repository is one part of a system, so that other repositories may resolve its addresses.</summary>
     internal bool IsFragment { get; init; }
 }

@@ -1,9 +1,10 @@
 namespace Spof.Linking;
 
-/// <summary>Joins what the code says with what the manifests say into one model of the system.</summary>
+/// <summary>Links the code model and the manifest model into one model of the system.</summary>
 public static class Linker
 {
-    /// <exception cref="SettingsException">A statement of <c>spof.yml</c> fits several nodes of one target.</exception>
+    /// <summary>Links a repository as a complete system.</summary>
+    /// <exception cref="SettingsException">A statement in <c>spof.yml</c> matches several nodes of one target.</exception>
     public static SystemModel Link(CodeModel code, ManifestModel manifests, LinkOptions options) =>
         LinkTargets(code, manifests, options).System;
 
@@ -32,34 +33,25 @@ public static class Linker
         var choice = new SystemChoice(code, manifests, matcher, environment, options.JudgedTarget);
         var targets = new TargetLinker(code, matcher, options, overlay, choice.NotDeployed, OwnDomains.Collect(code, manifests));
 
-        // Who names the target, or wants a verdict however little is known, takes it for production.
+        // A target counts as production if the user selects it explicitly or disables the minimum coverage.
         var isProduction = options.JudgedTarget is not null || options.Settings.LeastCoverage <= 0;
-        var unread = isProduction ? [] : manifests.Gaps.Select(choice.Weigh);
-        var linked = choice
-            .Judged.Select(f =>
-                targets.Link(f.Target, TargetRole.Judged) with
-                {
-                    StandsInFor = f.StandsInFor(unread),
-                    IsUnpublished = !isProduction && (f.Target.IsUnpublished || (options.IsFragment && f.IsDevelopersCompose)),
-                }
-            )
-            .Concat(
-                manifests
-                    .Targets.Where(t => options.IsFragment && OnlyForwards(t))
-                    .Select(t => targets.Link(t, TargetRole.Judged))
-            )
-            .Concat(choice.Others.Select(t => targets.Link(t, TargetRole.Development)))
-            .Concat(
-                OfCodeAlone(code, choice, targets)
-                    .Select(t =>
-                        options.JudgedTarget is not { } asked
-                            ? t
-                            : t with
-                            {
-                                Role = t.Id == asked || t.Name == asked ? TargetRole.Judged : TargetRole.Development,
-                            }
-                    )
-            )
+        var manifestGaps = isProduction ? [] : manifests.Gaps.Select(choice.Weigh);
+        var analyzedTargets = choice.Judged.Select(f =>
+            targets.Link(f.Target, TargetRole.Judged) with
+            {
+                StandsInFor = f.StandsInFor(manifestGaps),
+                IsUnpublished = !isProduction && (f.Target.IsUnpublished || (options.IsFragment && f.IsDevelopersCompose)),
+            }
+        );
+        var forwardingTargets = manifests
+            .Targets.Where(t => options.IsFragment && OnlyForwards(t))
+            .Select(t => targets.Link(t, TargetRole.Judged));
+        var developmentTargets = choice.Others.Select(t => targets.Link(t, TargetRole.Development));
+        var codeOnlyTargets = OfCodeAlone(code, choice, targets).Select(t => ApplyTargetSelection(t, options.JudgedTarget));
+        var linked = analyzedTargets
+            .Concat(forwardingTargets)
+            .Concat(developmentTargets)
+            .Concat(codeOnlyTargets)
             .OrderBy(t => t.Role)
             .ThenBy(t => t.Id, StringComparer.Ordinal)
             .Select(t => DeployedFindings.AddScaleOutBlockers(t, code, targets.Running))
@@ -73,7 +65,7 @@ public static class Linker
             Targets = linked,
             Variants = VariantComparison.Compare(manifests.Targets, [.. choice.Judged.Select(f => f.Target)]),
             Inputs = [.. manifests.Inputs, .. code.Projects.Select(p => new InputFile(p.Path, "C# project"))],
-            // Both readers walk the tree: what neither can follow is told once.
+            // The code reader and the manifest reader walk the same tree, so they can report the same gap.
             Gaps =
             [
                 .. code
@@ -97,7 +89,19 @@ public static class Linker
         return (system, targets);
     }
 
-    /// <summary>True for routes and names without a workload: what they lead to runs in other repositories.</summary>
+    /// <summary>Sets the role of a target according to the target that the user selected, if any.</summary>
+    private static DeploymentTarget ApplyTargetSelection(DeploymentTarget target, string? selectedIdOrName)
+    {
+        if (selectedIdOrName is null)
+        {
+            return target;
+        }
+
+        var isSelected = target.Id == selectedIdOrName || target.Name == selectedIdOrName;
+        return target with { Role = isSelected ? TargetRole.Judged : TargetRole.Development };
+    }
+
+    /// <summary>Returns true for a target with routes or names but no workloads, which run in other repositories.</summary>
     private static bool OnlyForwards(TargetDeclaration target) =>
         target is { Kind: TargetKind.Kubernetes, Workloads.IsEmpty: true, IsVariant: false, OtherEnvironment: null }
         && target
@@ -105,7 +109,9 @@ public static class Linker
             .Concat(target.Names.Select(n => n.At))
             .Any(e => SideFolders.PurposeOf(e.At.Path) is Purpose.Product or Purpose.Tool);
 
-    /// <summary>The systems of the programs where no judged manifest runs any, and the programs that are no services.</summary>
+    /// <summary>
+    /// Creates targets from code alone, for programs that are not services and, if no manifest is analyzed, for undeployed ones.
+    /// </summary>
     private static IEnumerable<DeploymentTarget> OfCodeAlone(CodeModel code, SystemChoice choice, TargetLinker targets)
     {
         var aside = choice.Aside.Select(folder => targets.LinkCodeAlone(folder.Key, [.. folder], TargetRole.Development));
@@ -117,17 +123,19 @@ public static class Linker
         var together = targets.LinkCodeAlone("code", choice.NotDeployed, TargetRole.Judged);
         var systems = ConnectedPrograms.Divide(choice.NotDeployed, code.Projects, together);
 
-        // Beside a server, console programs that nothing joins with it and that talk to nothing are its tools.
+        // If there is a server, unconnected console programs without endpoints are treated as development tools.
         var hasServer = choice.NotDeployed.Any(p => p.Kind != ProjectKind.Console);
-        return aside.Concat(
-            systems.Count == 1
-                ? [together]
-                : from system in systems
-                let target = targets.LinkCodeAlone("code:" + system.Name, [.. system.Programs], TargetRole.Judged)
-                let isTool = hasServer
-                    && system.Programs.All(p => p.Kind == ProjectKind.Console)
-                    && target.Coverage.Endpoints == 0
-                select isTool ? target with { Role = TargetRole.Development } : target
-        );
+        if (systems.Count == 1)
+        {
+            return aside.Concat([together]);
+        }
+
+        var separateTargets = systems.Select(system =>
+        {
+            var target = targets.LinkCodeAlone("code:" + system.Name, [.. system.Programs], TargetRole.Judged);
+            var isTool = hasServer && system.Programs.All(p => p.Kind == ProjectKind.Console) && target.Coverage.Endpoints == 0;
+            return isTool ? target with { Role = TargetRole.Development } : target;
+        });
+        return aside.Concat(separateTargets);
     }
 }

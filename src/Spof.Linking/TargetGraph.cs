@@ -23,10 +23,10 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     /// <summary>The domains whose hosts are not third parties.</summary>
     public OwnDomains OwnDomains { get; init; } = OwnDomains.None;
 
-    /// <summary>What leads into other repositories; null where the repository is taken for the whole system.</summary>
+    /// <summary>The connections to other repositories, or null if the repository is treated as the whole system.</summary>
     public OpenEnds? Ends { get; set; }
 
-    /// <summary>The workloads that have a sidecar of Dapr.</summary>
+    /// <summary>The workloads that have a Dapr sidecar.</summary>
     public List<WorkloadDeclaration> DaprApps { get; } = [.. declaration.Workloads.Where(w => w.Dapr is not null)];
 
     /// <inheritdoc cref="DeploymentTarget.Programs"/>
@@ -36,10 +36,10 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     public IReadOnlyList<Dependency> Dependencies => _dependencies;
 
-    /// <summary>What the component with that id needs, in the order in which it was found.</summary>
+    /// <summary>Returns the dependencies of a component in the order in which they were added.</summary>
     public IReadOnlyList<Dependency> DependenciesOf(string id) => _dependenciesOf.TryGetValue(id, out var own) ? own : [];
 
-    /// <summary>Those that answer to an app id, which a namespace may follow; those of the caller's scope before all others.</summary>
+    /// <summary>Returns the workloads that match <c>appId</c> or <c>appId.namespace</c>, preferring the caller's scope.</summary>
     public List<WorkloadDeclaration> DaprAppsCalled(string appId, string? scope) =>
         [
             .. DaprApps
@@ -64,7 +64,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
         }
     }
 
-    /// <summary>Keeps what runs in a component, with its entries as they are configured there.</summary>
+    /// <summary>Records the program that runs in a component, with that component's configuration applied.</summary>
     public void SetProgram(string id, CodeProject program) => _programs[id] = program;
 
     public CodeProject? ProgramOf(Component component) =>
@@ -72,7 +72,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
 
     public void Replace(Component component) => _components[component.Id] = component;
 
-    /// <summary>Makes another id stand for the component.</summary>
+    /// <summary>Adds an alternative ID for a component.</summary>
     public void AddAlias(string alias, string id)
     {
         if (alias != id && _idByAlias.TryAdd(alias, id))
@@ -82,11 +82,16 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
         }
     }
 
-    /// <summary>The component with that id or alias.</summary>
-    public Component? Find(string idOrAlias) =>
-        _components.TryGetValue(idOrAlias, out var component) ? component
-        : _idByAlias.TryGetValue(idOrAlias, out var id) ? _components.GetValueOrDefault(id)
-        : null;
+    /// <summary>Returns the component with the ID or alias, or null if there is none.</summary>
+    public Component? Find(string idOrAlias)
+    {
+        if (_components.TryGetValue(idOrAlias, out var component))
+        {
+            return component;
+        }
+
+        return _idByAlias.TryGetValue(idOrAlias, out var id) ? _components.GetValueOrDefault(id) : null;
+    }
 
     /// <summary>Removes components, and the dependencies that can no longer be satisfied or have no caller.</summary>
     public void Remove(IReadOnlySet<string> ids)
@@ -96,22 +101,31 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             _components.Remove(id);
         }
 
-        ReplaceDependencies(d =>
-            ids.Contains(d.From) ? null
-            : !d.Targets.Any(ids.Contains) ? d
-            : d.Targets.RemoveAll(ids.Contains) is var rest && rest.Length >= d.Needed ? d with { Targets = rest }
-            : null
-        );
+        ReplaceDependencies(dependency =>
+        {
+            if (ids.Contains(dependency.From))
+            {
+                return null;
+            }
+
+            if (!dependency.Targets.Any(ids.Contains))
+            {
+                return dependency;
+            }
+
+            var remaining = dependency.Targets.RemoveAll(ids.Contains);
+            return remaining.Length >= dependency.Needed ? dependency with { Targets = remaining } : null;
+        });
     }
 
-    /// <summary>Ids of the components, routes aside, that a host name may have been meant for, best first.</summary>
+    /// <summary>Returns the IDs of the non-route components whose names resemble a host name, best match first.</summary>
     public ImmutableArray<string> NamesSimilarTo(string host) => _names.To(host);
 
     public void AddUnknown(Unknown unknown) => _unknowns.Add(unknown);
 
     public void AddDomain(Domain domain) => _domains.TryAdd(domain.Id, domain);
 
-    /// <summary>Adds a dependency; a component's dependency on itself is none.</summary>
+    /// <summary>Adds a dependency, unless it is a dependency of a component on itself.</summary>
     public void AddDependency(Dependency dependency)
     {
         if (!dependency.Targets.Contains(dependency.From))
@@ -121,7 +135,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
         }
     }
 
-    /// <summary>Puts what the function gives in place of each dependency; null removes it.</summary>
+    /// <summary>Replaces each dependency with the result of the function. A null result removes the dependency.</summary>
     public void ReplaceDependencies(Func<Dependency, Dependency?> change)
     {
         _dependencies = [.. _dependencies.Select(change).OfType<Dependency>()];
@@ -135,21 +149,23 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
         _endpointsResolved += resolved ? 1 : 0;
     }
 
-    /// <summary>Those that a part of the graph met when it was linked by itself.</summary>
+    /// <summary>Adds the endpoint counts of a subgraph that was linked separately.</summary>
     public void CountEndpoints(Coverage part) =>
         (_endpoints, _endpointsResolved) = (_endpoints + part.Endpoints, _endpointsResolved + part.EndpointsResolved);
 
-    /// <summary>Calls that may name an endpoint and could not be understood: endpoints that were met and lead nowhere.</summary>
+    /// <summary>Counts calls that may use an endpoint but could not be bound as unresolved endpoints.</summary>
     public void CountUnboundCalls(int calls) => _endpoints += calls;
 
-    /// <summary>True when a component names an endpoint that leads nowhere.</summary>
+    /// <summary>Returns true if the component uses an endpoint that could not be resolved.</summary>
     public bool HasUnlinked(string from) => _unlinked.Keys.Any(u => u.From == from);
 
-    /// <summary>True when the endpoint is listed already, and as needed as that.</summary>
+    /// <summary>
+    /// Returns true if the endpoint is already listed as unresolved with at least the given dependency strength.
+    /// </summary>
     public bool IsUnlinked(UnlinkedKey key, bool isSoft) =>
         _unlinked.TryGetValue(key, out var listed) && (isSoft || !listed.IsSoft);
 
-    /// <summary>Lists an endpoint that leads nowhere; of several with one text from one component, the first that a request needs.</summary>
+    /// <summary>Records an unresolved endpoint. Among endpoints with the same key, the first hard dependency is kept.</summary>
     public void AddUnlinked(UnlinkedEndpoint endpoint)
     {
         var key = UnlinkedKey.FromEndpoint(endpoint);
@@ -170,16 +186,18 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     public void SetUses(UnlinkedKey key, ImmutableArray<EndpointUse> uses) =>
         _unlinked[key] = _unlinked[key] with { UsedBy = uses };
 
-    /// <summary>The user says what a component needs: that is where its calls to such a thing lead of which nobody knew it.</summary>
+    /// <summary>
+    /// Marks a component's unresolved endpoints as resolved by a user-declared dependency of a compatible kind.
+    /// </summary>
     public void Answer(string from, Component to)
     {
-        foreach (
-            var call in _unlinked
-                .Values.Where(u =>
-                    u.From == from && (u.Kind is not { } meant || meant == to.Kind || !(meant.IsStore() || to.Kind.IsStore()))
-                )
-                .ToArray()
-        )
+        var matchingCalls = _unlinked
+            .Values.Where(u =>
+                u.From == from
+                && (u.Kind is not { } expectedKind || expectedKind == to.Kind || !(expectedKind.IsStore() || to.Kind.IsStore()))
+            )
+            .ToArray();
+        foreach (var call in matchingCalls)
         {
             _unlinked.Remove(UnlinkedKey.FromEndpoint(call));
             _endpointsResolved++;
@@ -238,7 +256,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     }
 }
 
-/// <summary>Identifies an unresolved address. Clients of two protocols that both name <c>localhost</c> have two addresses.</summary>
+/// <summary>Identifies an unresolved address. The same host name with two protocols yields two keys.</summary>
 internal readonly record struct UnlinkedKey(string From, string Text, string? Technology)
 {
     public static UnlinkedKey FromEndpoint(UnlinkedEndpoint endpoint) => new(endpoint.From, endpoint.Text, endpoint.Technology);

@@ -15,10 +15,12 @@ internal sealed class TargetLinker(
 
     private readonly List<RunningProgram> _running = [];
 
-    /// <summary>The programs that the targets which were linked so far run.</summary>
+    /// <summary>The programs that run in the targets linked so far.</summary>
     public IReadOnlyList<RunningProgram> Running => _running;
 
-    /// <summary>By the id of each target: what leads into other repositories. Empty unless a fragment is made.</summary>
+    /// <summary>
+    /// The connections to other repositories, by target ID. Empty unless the repository is linked as a fragment.
+    /// </summary>
     public Dictionary<string, OpenEnds> Ends { get; } = new(StringComparer.Ordinal);
 
     public DeploymentTarget Link(TargetDeclaration declaration, TargetRole role) =>
@@ -38,7 +40,7 @@ internal sealed class TargetLinker(
             graph.AddComponent(ComponentFactory.Create(IdOf(workload, projects, runs), workload, projects));
             if (workload.Dapr is not null && projects is [var program])
             {
-                // Those who call an actor look for its program, whichever is linked first.
+                // Set the program early, because callers of a Dapr actor may be linked before the actor's workload.
                 graph.SetProgram(graph.Find(workload.Id)!.Id, program);
             }
         }
@@ -57,15 +59,14 @@ internal sealed class TargetLinker(
             AddEdges(graph, workload, deployed[workload.Id], codeEdges, environmentEdges);
         }
 
-        // Where a cloud declares only what programs use, they are deployed in some other way.
-        foreach (
-            var project in notDeployed.Where(p =>
-                role == TargetRole.Judged
-                && declaration.IsCloud
-                && declaration.Workloads.All(w => w.Containers.IsEmpty)
-                && graph.Find(p.Id) is null
-            )
-        )
+        // If a cloud target declares only backing services, the programs are assumed to be deployed by other means.
+        var externallyDeployed = notDeployed.Where(p =>
+            role == TargetRole.Judged
+            && declaration.IsCloud
+            && declaration.Workloads.All(w => w.Containers.IsEmpty)
+            && graph.Find(p.Id) is null
+        );
+        foreach (var project in externallyDeployed)
         {
             graph.AddComponent(ComponentFactory.OfProject(project));
             runs[project.Id] = 1;
@@ -102,7 +103,9 @@ internal sealed class TargetLinker(
             .ToLookup(made => made.Id, made => made.Finding, StringComparer.Ordinal);
     }
 
-    /// <summary>A proxy whose routes were not read leads somewhere, so that nobody can say that its callers go on.</summary>
+    /// <summary>
+    /// Adds an unresolved endpoint for each proxy whose routes were not read, so that its dependencies are unknown.
+    /// </summary>
     private static void AddOpenWays(TargetGraph graph)
     {
         foreach (var unknown in graph.Declaration.Unknowns)
@@ -122,7 +125,10 @@ internal sealed class TargetLinker(
         }
     }
 
-    /// <summary>Where no code shows what a program calls, its variables do; a list of them that is not here may lead anywhere.</summary>
+    /// <summary>
+    /// Adds an unresolved endpoint for a container that has no source code and whose environment variables are not available.
+    /// The variables are the only evidence of its dependencies.
+    /// </summary>
     private static void AddOpenEnvironment(
         TargetGraph graph,
         Component component,
@@ -150,7 +156,7 @@ internal sealed class TargetLinker(
         }
     }
 
-    /// <summary>Programs that no manifest runs, and what their code and configuration files name.</summary>
+    /// <summary>Links programs that no manifest deploys, using only their code and configuration files.</summary>
     public DeploymentTarget LinkCodeAlone(string id, ImmutableArray<CodeProject> programs, TargetRole role)
     {
         var declaration = new TargetDeclaration
@@ -204,14 +210,16 @@ internal sealed class TargetLinker(
                 .Select(run => run with { Project = DaprEdges.WithSubscriptions(run.Project, workload.Dapr) }),
         ];
 
-    /// <summary>The code names a component that alone runs it in this target; else the manifest does.</summary>
+    /// <summary>
+    /// Returns the project ID if the workload is the only one that runs its single project, else the workload ID.
+    /// </summary>
     private static string IdOf(
         WorkloadDeclaration workload,
         ImmutableArray<CodeProject> projects,
         Dictionary<string, int> runs
     ) => projects is [var only] && runs[only.Id] == 1 ? only.Id : workload.Id;
 
-    /// <summary>What a project that nothing deploys needs, by its code and its own configuration files.</summary>
+    /// <summary>Adds the dependencies of an undeployed project from its code and its own configuration files.</summary>
     private void AddEdges(TargetGraph graph, CodeProject project, string scope, CodeEdges codeEdges)
     {
         var closure = _closure.WithReferences(project).ToArray();
@@ -258,7 +266,7 @@ internal sealed class TargetLinker(
                 graph.Ends?.AddProgram(component.Id, workload.Scope, closure, configuration);
                 _running.Add(new RunningProgram(graph, workload, closure, configuration));
 
-                // An address that was not found may be in any variable that nothing else uses.
+                // If an address is unresolved, any otherwise unused environment variable may contain it.
                 var isUnderstood =
                     closure.All(p => p.Load is { Unknown: 0, PackagesMissing.IsEmpty: true }) && !graph.HasUnlinked(component.Id);
                 understood = isUnderstood ? run.Project.AssemblyName : null;
@@ -314,8 +322,8 @@ internal sealed class TargetLinker(
     }
 
     /// <summary>
-    /// Calls that may name an endpoint and could not be understood: each counts once. One odd call among many that were understood is most often none
-    /// (a health check, a method of the same name); where most were not, nobody knows what the component calls.
+    /// Counts each call that may use an endpoint but could not be bound. A few such calls are usually harmless (a health check or
+    /// an unrelated method with the same name). If they are the majority, the dependencies of the component are unknown.
     /// </summary>
     private void CountUnboundCalls(TargetGraph graph)
     {
@@ -344,7 +352,10 @@ internal sealed class TargetLinker(
         }
     }
 
-    /// <summary>Lists an unresolved call of each program that has no dependency in its code. In other programs, the call makes the dependencies of its route unknown.</summary>
+    /// <summary>
+    /// Reports an unresolved call for each program that has no dependencies from code. In other programs, such a call only makes
+    /// the dependencies of its route unknown.
+    /// </summary>
     private static void AddUnresolvedCalls(TargetGraph graph)
     {
         foreach (var component in graph.Components)

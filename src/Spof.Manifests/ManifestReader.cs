@@ -3,7 +3,7 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests;
 
-/// <summary>Reads every manifest below a folder.</summary>
+/// <summary>Reads all manifests under a folder.</summary>
 public static class ManifestReader
 {
     private const int BytesOfFolderEntry = 32;
@@ -11,11 +11,11 @@ public static class ManifestReader
     private static readonly SourcePosition WholeTree = new(".", 1);
 
     /// <summary>
-    /// Walks the tree once, opens what may be a manifest, and lets each format read the files it claims. Bad input becomes a
-    /// <see cref="Gap"/>; the same tree gives the same model.
+    /// Walks the folder tree once and passes each candidate file to the format that claims it. Invalid input is reported as a
+    /// <see cref="Gap"/>. The result is deterministic.
     /// </summary>
-    /// <exception cref="DirectoryNotFoundException">The root does not exist.</exception>
-    /// <exception cref="OperationCanceledException">Cancelled.</exception>
+    /// <exception cref="DirectoryNotFoundException">The root folder does not exist.</exception>
+    /// <exception cref="OperationCanceledException">The operation was canceled.</exception>
     public static ManifestModel Read(ManifestReaderOptions options, CancellationToken cancellation = default) =>
         Read(options, ManifestFormats.All, cancellation);
 
@@ -56,7 +56,8 @@ public static class ManifestReader
         };
         reading.AddGaps(gaps.Concat(reading.Models.Gaps));
 
-        // On one thread: the parsers of YamlDotNet 18.1.0 share one pool of buffers, so that two of them take twice the CPU time and end no sooner.
+        // Runs on one thread. The parsers of YamlDotNet 18.1.0 share one buffer pool, so two threads use twice the CPU time and
+        // finish no sooner.
         var owners = paths.ConvertAll(path => Classify(path, reading, Chart.IsPart(path, reading.Files) ? [] : formats));
         var ofTests = owners.Where(o => o.Format is not null && Chart.IsTest(o.Path, reading.Files)).ToHashSet();
         reading.AddGaps(

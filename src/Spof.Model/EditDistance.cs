@@ -1,9 +1,9 @@
 namespace Spof.Model;
 
-/// <summary>How far two texts are apart, for "did you mean" and for links by likeness.</summary>
+/// <summary>Measures how different two strings are, for "did you mean" suggestions and for matching similar names.</summary>
 public static class EditDistance
 {
-    /// <summary>Levenshtein distance: the least number of inserted, deleted and replaced characters that turn one text into the other.</summary>
+    /// <summary>Returns the Levenshtein distance: the minimum number of inserted, deleted and replaced characters.</summary>
     public static int Between(string a, string b)
     {
         var row = b.Length < 128 ? stackalloc int[b.Length + 1] : new int[b.Length + 1];

@@ -4,12 +4,12 @@ using System.Text;
 namespace Spof.Model;
 
 /// <summary>
-/// Signs that nobody sees, but that change what is read, where a line ends or how a name compares: control signs, direction marks, byte
-/// order marks, joiners, fillers and variation selectors.
+/// Detects invisible characters that can change how text is displayed, split into lines or compared: control characters,
+/// direction marks, byte order marks, joiners, fillers and variation selectors.
 /// </summary>
 public static class InvisibleText
 {
-    /// <summary>Letters and marks without a shape, which the categories of Unicode do not tell apart.</summary>
+    /// <summary>The code points of invisible letters and marks, which cannot be identified by their Unicode category.</summary>
     private static readonly (int First, int Last)[] WithoutShape =
     [
         (0x034F, 0x034F),
@@ -23,7 +23,7 @@ public static class InvisibleText
         (0xE0100, 0xE01EF),
     ];
 
-    /// <summary>True for a sign without a shape of its own; blanks are none.</summary>
+    /// <summary>Returns whether a character is invisible. Spaces do not count as invisible.</summary>
     public static bool Contains(Rune sign) =>
         Rune.GetUnicodeCategory(sign)
             is UnicodeCategory.Control
@@ -32,7 +32,7 @@ public static class InvisibleText
                 or UnicodeCategory.ParagraphSeparator
         || Array.Exists(WithoutShape, range => sign.Value >= range.First && sign.Value <= range.Last);
 
-    /// <summary>Index of the first such sign of the basic plane, or -1.</summary>
+    /// <summary>Returns the index of the first invisible character of the Basic Multilingual Plane, or -1.</summary>
     public static int IndexIn(ReadOnlySpan<char> text)
     {
         for (var i = text.IndexOfAnyExceptInRange(' ', '~'); i >= 0 && i < text.Length; i++)

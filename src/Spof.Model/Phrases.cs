@@ -1,6 +1,6 @@
 namespace Spof.Model;
 
-/// <summary>Builds the counts and lists of messages. A list that does not fit is counted; a name is never cut.</summary>
+/// <summary>Formats counts and lists for messages. Items that do not fit are counted; a name is never truncated.</summary>
 public static class Phrases
 {
     /// <summary>Returns a number with its noun, such as "1 route" or "3 routes".</summary>

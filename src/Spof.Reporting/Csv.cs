@@ -1,12 +1,12 @@
 namespace Spof.Reporting;
 
-/// <summary>Comma-separated values (RFC 4180).</summary>
+/// <summary>Writes comma-separated values (RFC 4180).</summary>
 internal static class Csv
 {
     public static void WriteRow(this TextWriter output, params IEnumerable<string?> cells) =>
         output.Write(string.Join(',', cells.Select(Cell)) + "\n");
 
-    /// <summary>A table program takes a cell that begins so for a formula.</summary>
+    /// <summary>Quotes a cell, and prefixes an apostrophe if a spreadsheet would treat it as a formula.</summary>
     private static string Cell(string? text)
     {
         var safe = SafeText.MakeSafe(text ?? "", 2000);

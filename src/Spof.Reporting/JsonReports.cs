@@ -6,12 +6,14 @@ using Spof.Model.Json;
 
 namespace Spof.Reporting;
 
-/// <summary>How answers for programs are written.</summary>
+/// <summary>Provides serialization helpers for the JSON reports.</summary>
 public static class JsonReports
 {
     private static readonly JsonSerializerOptions NodeOptions = Options(SpofJsonTypes.Default);
 
-    /// <summary>Writes the members as one JSON document that begins with <c>schemaVersion</c>. Members that are null are left out.</summary>
+    /// <summary>
+    /// Writes the members as one JSON document that begins with <c>schemaVersion</c>. Members that are null are left out.
+    /// </summary>
     public static void Write(TextWriter output, JsonObject members) => output.WriteLine(Serialize(members));
 
     /// <summary>Converts each item to a JSON value.</summary>
@@ -50,8 +52,9 @@ public static class JsonReports
         }
     }
 
-    /// <param name="types">How each type is written, found while compiling.</param>
-    /// <param name="converters">What writes enumerations by name.</param>
+    /// <summary>Creates the serializer options that all JSON reports share.</summary>
+    /// <param name="types">The source-generated type metadata.</param>
+    /// <param name="converters">The converters that write enum values by name.</param>
     internal static JsonSerializerOptions Options(IJsonTypeInfoResolver types, params JsonConverter[] converters)
     {
         var options = new JsonSerializerOptions

@@ -1,11 +1,13 @@
 namespace Spof.Reporting;
 
-/// <summary>What an output for a pipeline says besides the findings.</summary>
-/// <param name="ToolVersion">Semantic version of the tool.</param>
-/// <param name="ExitCode">Of the run.</param>
-/// <param name="Gate">Why it ends so; null where no gate was asked.</param>
-/// <param name="FailOn">Level from which a finding trips the gate.</param>
-/// <param name="PathPrefix">The scanned folder relative to the root of the repository, with a trailing slash; empty for the root itself.</param>
+/// <summary>Holds the information about a run that CI reports include in addition to the findings.</summary>
+/// <param name="ToolVersion">The semantic version of the tool.</param>
+/// <param name="ExitCode">The exit code of the run.</param>
+/// <param name="Gate">The explanation of the quality gate's result; null if no gate was requested.</param>
+/// <param name="FailOn">The minimum severity of a finding that fails the gate.</param>
+/// <param name="PathPrefix">
+/// The scanned folder relative to the root of the repository, with a trailing slash; empty for the root itself.
+/// </param>
 public sealed record RunContext(
     string ToolVersion,
     int ExitCode = 0,
@@ -14,6 +16,6 @@ public sealed record RunContext(
     string PathPrefix = ""
 )
 {
-    /// <summary>Where a finding points, from the root of the repository.</summary>
+    /// <summary>Returns the location of a finding, relative to the repository root.</summary>
     internal SourcePosition PlaceOf(Finding finding) => (finding.Place?.At ?? new("spof.yml", 1)).FromRoot(PathPrefix);
 }

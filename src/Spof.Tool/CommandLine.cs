@@ -5,7 +5,7 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool;
 
-/// <summary>The command line: System.CommandLine stays at this edge; commands take plain options and writers.</summary>
+/// <summary>Defines the commands of the tool, runs one, and maps its errors to exit codes.</summary>
 internal static class CommandLine
 {
     public static string Version { get; } =
@@ -13,7 +13,7 @@ internal static class CommandLine
             0
         ];
 
-    /// <summary>Runs one command; every way out has an exit code of <see cref="ExitCode"/>.</summary>
+    /// <summary>Runs one command and returns an <see cref="ExitCode"/> value, even if the command throws.</summary>
     public static async Task<int> RunAsync(
         string[] args,
         TextWriter output,
@@ -28,10 +28,14 @@ internal static class CommandLine
             return (int)ExitCode.Passed;
         }
 
-        // A shell that asks for completions gives a line that is not whole yet.
+        // A shell that requests completions passes an incomplete command line, so it is not checked for misspellings.
         var parsed = root.Parse(args);
         var isCompleting = args[0].StartsWith("[suggest", StringComparison.Ordinal);
-        parsed = EnvironmentOptions.AddTo(args, parsed) is var all && all.Length > args.Length ? root.Parse(all) : parsed;
+        var argsWithEnvironment = EnvironmentOptions.AddTo(args, parsed);
+        if (argsWithEnvironment.Length > args.Length)
+        {
+            parsed = root.Parse(argsWithEnvironment);
+        }
         var misspelled = isCompleting ? null : Misspelled.In(parsed);
         if (misspelled is not null || parsed.Errors.Count > 0)
         {
@@ -71,7 +75,7 @@ internal static class CommandLine
         }
         catch (Exception problem)
         {
-            // Whatever else is thrown is a fault of the tool: the user gets one line and an exit code that is none of a finding.
+            // Any other exception is a bug in the tool. Report it in one line, with an exit code that no finding produces.
             await SayAsync(
                 error,
                 $"{InternalErrors.Describe(problem)}. Please report it with the stack trace from -v diagnostic."
@@ -85,7 +89,7 @@ internal static class CommandLine
         }
     }
 
-    // One line, whatever it quotes: messages hold paths and values of scanned files.
+    // Messages contain paths and values from scanned files, so they are sanitized and joined into one line.
     private static Task SayAsync(TextWriter error, string message) =>
         error.WriteLineAsync(
             "spof: "

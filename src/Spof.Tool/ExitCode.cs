@@ -1,21 +1,26 @@
 namespace Spof.Tool;
 
-/// <summary>How a command ended; the worst wins in the order failure, cancelled, nothing, incomplete, gate, passed.</summary>
+/// <summary>
+/// The exit codes of the tool. If several apply, the precedence is <see cref="Failure"/>, <see cref="Cancelled"/>,
+/// <see cref="Nothing"/>, <see cref="Incomplete"/>, <see cref="Gate"/>, <see cref="Passed"/>.
+/// </summary>
 internal enum ExitCode
 {
-    /// <summary>Finished; the gate was not tripped (findings may exist).</summary>
+    /// <summary>The command completed and the quality gate passed. There may still be findings.</summary>
     Passed = 0,
 
-    /// <summary>Finished; at least one finding reaches the level that fails.</summary>
+    /// <summary>The command completed, and at least one finding has a severity that fails the quality gate.</summary>
     Gate = 1,
 
-    /// <summary>Bad option or configuration, missing target, nothing could be loaded.</summary>
+    /// <summary>An option or setting is invalid, the target does not exist, or nothing could be loaded.</summary>
     Failure = 2,
 
-    /// <summary>Nothing to analyse: no projects and no manifests, or no entry point in any judged target.</summary>
+    /// <summary>There are no projects and no manifests, or no analyzed target has an entry point.</summary>
     Nothing = 3,
 
-    /// <summary>Finished, but coverage is below the gate or an input was unreadable under --strict.</summary>
+    /// <summary>
+    /// The command completed, but coverage is below the required minimum, or --strict found an unreadable input.
+    /// </summary>
     Incomplete = 4,
 
     Cancelled = 130,

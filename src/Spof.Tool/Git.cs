@@ -4,10 +4,11 @@ using System.Text;
 
 namespace Spof.Tool;
 
-/// <summary>Asks git about a repository on this machine, without the network and without what the repository would have it run.</summary>
+/// <summary>Runs Git on a local repository, without network access and without running commands that it configures.</summary>
 internal static class Git
 {
-    /// <exception cref="UserError">There is no git.</exception>
+    /// <summary>Starts Git in a folder, with redirected standard streams.</summary>
+    /// <exception cref="UserError">Git is not installed.</exception>
     public static Process Start(string folder, params string[] arguments)
     {
         var start = new ProcessStartInfo("git", ["-C", folder, "-c", "core.fsmonitor=false", .. arguments])
@@ -36,7 +37,7 @@ internal static class Git
         }
     }
 
-    /// <summary>Null where git fails.</summary>
+    /// <summary>Runs Git and returns its standard output, or null if the exit code is not zero.</summary>
     /// <inheritdoc cref="Start"/>
     public static string? Ask(string folder, params string[] arguments)
     {
@@ -60,7 +61,9 @@ internal static class Git
         }
     }
 
-    /// <summary>The commit that is checked out in the root of a work tree; null for any other folder, and without git.</summary>
+    /// <summary>
+    /// Returns the HEAD commit of a working tree's root; null for any other folder, or if Git is not installed.
+    /// </summary>
     public static string? CommitOf(string root)
     {
         try

@@ -3,15 +3,15 @@ using Spof.Files;
 namespace Spof.Tool;
 
 /// <summary>
-/// Checks the paths that a command line names. Such a path can be anywhere. But a pipeline names it before a pull request decides what is
-/// there, so a link inside a repository must not lead it out of that repository.
+/// Validates paths from the command line. Such a path can be anywhere. However, a CI pipeline fixes the path while a pull request
+/// controls the files, so a symbolic link inside a repository must not redirect the path outside that repository.
 /// </summary>
 internal static class NamedPath
 {
-    /// <summary>Returns the full path if no link leads it out of a Git working tree or out of the scanned root.</summary>
+    /// <summary>Returns the full path, unless a link redirects it outside a Git working tree or the scanned root.</summary>
     /// <param name="path">A file or folder, which does not have to exist.</param>
     /// <param name="root">The scanned root, which need not be a Git working tree; null for none.</param>
-    /// <exception cref="UserError">A link leads out, or into a folder such as <c>.git</c>.</exception>
+    /// <exception cref="UserError">A link points outside, or into a folder such as <c>.git</c>.</exception>
     public static string Check(string path, string? root = null)
     {
         var full = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));

@@ -2,7 +2,10 @@ using System.ComponentModel;
 
 namespace Spof.Tool;
 
-/// <summary>Finds installed programs. <see cref="System.Diagnostics.Process"/> would look in the current folder first, which is usually the scanned repository.</summary>
+/// <summary>
+/// Finds installed programs. <see cref="System.Diagnostics.Process"/> would search the current folder first, which is usually
+/// the scanned repository.
+/// </summary>
 internal static class ProgramPath
 {
     private const UnixFileMode Executable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;

@@ -1,10 +1,10 @@
 namespace Spof.Tool;
 
-/// <summary>The files of the folders <c>templates</c> and <c>schema</c> that the tool hands out.</summary>
+/// <summary>Provides the embedded files of the <c>templates</c> and <c>schema</c> folders.</summary>
 internal static class Templates
 {
-    /// <summary>With the version and the repository of this tool in their places.</summary>
-    /// <param name="name">Its path below <c>templates</c>.</param>
+    /// <summary>Reads a file and fills in the placeholder for the tool's repository and version.</summary>
+    /// <param name="name">The path relative to the <c>templates</c> folder.</param>
     public static string Read(string name)
     {
         var assembly = typeof(Templates).Assembly;

@@ -1,4 +1,4 @@
 namespace Spof.Tool;
 
-/// <summary>Something the user asked for that cannot be done; the message is shown as it is, without a stack trace.</summary>
+/// <summary>Represents a user request that cannot be fulfilled. The message is shown without a stack trace.</summary>
 internal sealed class UserError(string message) : Exception(message);

@@ -5,29 +5,30 @@ using System.Diagnostics;
 namespace SpofAnalyzers
 {
     /// <summary>
-    /// Takes the risk of what a rule reports here. The compiler stays silent; the tool keeps the finding as accepted and brings it back
-    /// when the last day is over.
+    /// Accepts the risk that a rule reports for this code. The compiler does not report the diagnostic. The <c>spof</c> tool
+    /// lists the finding as accepted, and reports it again after the <see cref="Until"/> date.
     /// </summary>
     [AttributeUsage(AttributeTargets.All, AllowMultiple = true, Inherited = false)]
     [Conditional("SPOF_ANNOTATIONS")]
     internal sealed class AcceptSpofAttribute : Attribute
     {
-        /// <param name="ruleId">The rule, such as SPOF3001.</param>
+        /// <summary>Accepts the findings of one rule.</summary>
+        /// <param name="ruleId">The ID of the rule, such as SPOF3001.</param>
         public AcceptSpofAttribute(string ruleId)
         {
             RuleId = ruleId;
         }
 
-        /// <summary>The rule whose findings are accepted.</summary>
+        /// <summary>Gets the ID of the rule whose findings are accepted.</summary>
         public string RuleId { get; }
 
-        /// <summary>Who answers for the risk.</summary>
+        /// <summary>Gets or sets the person or team that is responsible for the risk.</summary>
         public string Owner { get; set; }
 
-        /// <summary>Last day on which it holds, as 2027-03-31.</summary>
+        /// <summary>Gets or sets the last day on which the acceptance is valid, in the form 2027-03-31.</summary>
         public string Until { get; set; }
 
-        /// <summary>Why the risk is taken.</summary>
+        /// <summary>Gets or sets the reason for accepting the risk.</summary>
         public string Reason { get; set; }
     }
 }

@@ -4,11 +4,11 @@ using Spof.Text;
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// The keys that the addresses of one project get, place by place: what one place has taken, the next one does not. One address has one key, however
-/// often it stands in the code.
+/// Plans moving a project's hard-coded addresses to configuration, one at a time. Different addresses get different keys, and
+/// every occurrence of the same address gets the same key.
 /// </summary>
-/// <param name="settings">Text of <c>appsettings.json</c>; null where there is none.</param>
-/// <param name="canChange">True when the file can be written.</param>
+/// <param name="settings">The text of <c>appsettings.json</c>, or null if the project has none.</param>
+/// <param name="canChange">True if the file can be modified.</param>
 /// <param name="reservedKeys">Keys that must not be used, because another file or another spelling sets them.</param>
 internal sealed class AddressMoves(SourceText? settings, bool canChange, IEnumerable<string> reservedKeys)
 {
@@ -16,21 +16,23 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange, IEnumer
 
     public const string Default = "Read the address from configuration, with the current value as the default";
 
-    /// <summary>First labels of hosts that say nothing about the service.</summary>
+    /// <summary>Generic first labels of host names, which do not identify a service.</summary>
     private static readonly string[] PlainLabels = ["www", "api", "app", "rest", "grpc", "services"];
 
     private readonly Dictionary<string, string> _defaults = reservedKeys
         .Distinct(StringComparer.OrdinalIgnoreCase)
         .ToDictionary(key => key, _ => "", StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The text of the file with all that has moved.</summary>
+    /// <summary>The text of <c>appsettings.json</c>, including all addresses that have been moved so far.</summary>
     public SourceText? Settings { get; private set; } = settings;
 
-    /// <summary>Plans the fix of one address; null where a place that uses it cannot read configuration.</summary>
-    /// <param name="diagnostic">What was reported.</param>
-    /// <param name="node">The innermost node that it covers.</param>
-    /// <param name="model">The document's.</param>
-    /// <param name="title">The only kind wanted; null for either.</param>
+    /// <summary>
+    /// Plans the fix for one address. Returns null if any code that uses the address cannot read configuration.
+    /// </summary>
+    /// <param name="diagnostic">The diagnostic to fix.</param>
+    /// <param name="node">The innermost node at the diagnostic's location.</param>
+    /// <param name="model">The semantic model of the document.</param>
+    /// <param name="title">The title of the only kind of fix to plan, or null to allow either kind.</param>
     public AddressMove? Next(Diagnostic diagnostic, SyntaxNode node, SemanticModel model, string? title = null)
     {
         node = node is ArgumentSyntax argument ? argument.Expression : node;
@@ -45,7 +47,7 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange, IEnumer
             return null;
         }
 
-        // A connection string with a password belongs into a secret store, not into a file of the repository.
+        // A connection string with a password belongs in a secret store, not in a file in the repository.
         var text = literal.Token.ValueText;
         var (section, name) = (Section(text, diagnostic), Name(host, text));
         var moved =
@@ -73,7 +75,9 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange, IEnumer
         return new(kind, uses.Places.ToDictionary(place => place, place => ConfigurationInScope.ReadOr(key, place, model)), null);
     }
 
-    /// <summary>Any query value can be a key, and so can a long path segment that contains a digit.</summary>
+    /// <summary>
+    /// Returns true if the address may contain a key. Any query value or long path segment with a digit can be one.
+    /// </summary>
     private static bool MayHoldSecret(string address) =>
         Redaction.LooksSecret(address)
         || address.Contains('?')
@@ -89,7 +93,10 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange, IEnumer
         return text.Contains('=') || diagnostic.Properties.Contains("dependencyKind", "redis") ? "ConnectionStrings" : "Hosts";
     }
 
-    /// <summary><c>Orders</c> of <c>orders.contoso.com</c>, <c>WarehousePartner</c> of <c>api.warehouse-partner.de</c>.</summary>
+    /// <summary>
+    /// Derives a setting name from the host, such as <c>Orders</c> from <c>orders.contoso.com</c> or <c>WarehousePartner</c> from
+    /// <c>api.warehouse-partner.de</c>.
+    /// </summary>
     private static string Name(string host, string text)
     {
         var labels = host.Split('.');
@@ -104,10 +111,10 @@ internal sealed class AddressMoves(SourceText? settings, bool canChange, IEnumer
     }
 }
 
-/// <summary>The edits that make code read one address from configuration.</summary>
-/// <param name="Title">The kind of fix.</param>
+/// <summary>Describes the edits that make code read one address from configuration.</summary>
+/// <param name="Title">The title of the code action.</param>
 /// <param name="Reads">The expressions to replace, with their replacements.</param>
-/// <param name="Removed">The declaration of a constant that is no longer used; null if there is none.</param>
+/// <param name="Removed">The declaration of a constant that is no longer used, or null if there is none.</param>
 internal sealed record AddressMove(string Title, Dictionary<ExpressionSyntax, ExpressionSyntax> Reads, SyntaxNode? Removed)
 {
     /// <summary>Applies several moves to the file that they were planned for.</summary>
@@ -126,7 +133,7 @@ internal sealed record AddressMove(string Title, Dictionary<ExpressionSyntax, Ex
         return tracked;
     }
 
-    /// <summary>The code behind a declaration keeps the blank lines that stood before it.</summary>
+    /// <summary>Removes a declaration, and keeps the blank lines before it for the code that follows.</summary>
     private static SyntaxNode Remove(SyntaxNode root, SyntaxNode declaration)
     {
         var hasOnlyBlankLines = declaration.GetLeadingTrivia().All(trivia => trivia.IsKind(SyntaxKind.EndOfLineTrivia));

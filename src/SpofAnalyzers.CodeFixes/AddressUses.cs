@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>The expressions that stand for a hard-coded address.</summary>
+/// <summary>Holds the expressions that evaluate to a hard-coded address.</summary>
 /// <param name="Places">The literal itself, or the references in its file to the constant that it initializes.</param>
 /// <param name="Declaration">The declaration of that constant if no other file can use it; otherwise null.</param>
 internal sealed record AddressUses(IReadOnlyList<ExpressionSyntax> Places, SyntaxNode? Declaration)

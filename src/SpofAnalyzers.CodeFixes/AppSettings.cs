@@ -4,12 +4,12 @@ using Spof.Text;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Adds a value to <c>appsettings.json</c>; comments and the layout of the file stay as they are.</summary>
+/// <summary>Adds values to <c>appsettings.json</c> while preserving its comments and formatting.</summary>
 internal static class AppSettings
 {
     private const int MaxSameNames = 100;
 
-    /// <summary>The base file of the project, where it is one of the additional files.</summary>
+    /// <summary>Returns the project's base <c>appsettings.json</c>, or null if it is not among the additional files.</summary>
     public static TextDocument? SettingsOfProject(Project project) =>
         project
             .AdditionalDocuments.Where(d => d.Name.Equals("appsettings.json", StringComparison.OrdinalIgnoreCase))
@@ -37,19 +37,24 @@ internal static class AppSettings
         return keys;
     }
 
-    /// <summary>False for hosts that write source files only, as <c>dotnet format</c> does: a value that moved to the file would be lost.</summary>
+    /// <summary>
+    /// Returns true if the workspace can change additional files. Hosts such as <c>dotnet format</c> write only source files, so
+    /// a value that was moved to <c>appsettings.json</c> would be lost.
+    /// </summary>
     public static bool CanChange(Project project) =>
         project.Solution.Workspace.CanApplyChange(ApplyChangesKind.ChangeAdditionalDocument);
 
     /// <summary>
-    /// The text with the value, and the key that it has there: the wanted one, or one with a number when that is taken by another value. Null when
-    /// the file cannot be read.
+    /// Returns the file's text with the value added, and the key of the value. A number is appended to the name if another value
+    /// already has it. Returns null if the file cannot be parsed.
     /// </summary>
-    /// <param name="text">The file.</param>
-    /// <param name="section">Section to put it in.</param>
-    /// <param name="name">Wanted name.</param>
-    /// <param name="value">The value.</param>
-    /// <param name="others">Keys that code gives a default to, with that default; none of them may be taken.</param>
+    /// <param name="text">The text of the file.</param>
+    /// <param name="section">The section to add the value to.</param>
+    /// <param name="name">The preferred name of the setting.</param>
+    /// <param name="value">The value to add.</param>
+    /// <param name="others">
+    /// The keys that are in use elsewhere, with their values. They are not reused for a different value.
+    /// </param>
     public static (SourceText Text, string Key)? With(
         SourceText text,
         string section,
@@ -68,25 +73,27 @@ internal static class AppSettings
             return null;
         }
 
+        var fullKey = section + ":" + key;
+        if (isThere)
+        {
+            return (text, fullKey);
+        }
+
         var quoted = JsonInsertion.Quoted(value);
-        return (
-            isThere
-                ? text
-                : text.WithChanges(
-                    Members(root, section) is { } known
-                        ? JsonInsertion.Member(source, known, quoted, key)
-                        : JsonInsertion.Member(source, root, quoted, section, key)
-                ),
-            section + ":" + key
-        );
+        var insertion = Members(root, section) is { } existingSection
+            ? JsonInsertion.Member(source, existingSection, quoted, key)
+            : JsonInsertion.Member(source, root, quoted, section, key);
+        return (text.WithChanges(insertion), fullKey);
     }
 
-    /// <summary>The key for a value that stays in the code as the default: one that nothing gives another value.</summary>
-    /// <param name="text">The file; null where there is none.</param>
-    /// <param name="section">Section of the key.</param>
-    /// <param name="name">Wanted name.</param>
-    /// <param name="value">The value.</param>
-    /// <param name="others">Keys that code gives a default to, with that default.</param>
+    /// <summary>
+    /// Returns a key for a value that stays in the code as the default. No other source gives the key another value.
+    /// </summary>
+    /// <param name="text">The text of the file, or null if there is no file.</param>
+    /// <param name="section">The section of the key.</param>
+    /// <param name="name">The preferred name of the setting.</param>
+    /// <param name="value">The default value.</param>
+    /// <param name="others">The keys that are in use elsewhere, with their values.</param>
     public static string FreeKey(
         SourceText? text,
         string section,
@@ -105,7 +112,7 @@ internal static class AppSettings
     private static JsonValue? Members(JsonValue root, string section) =>
         root.Members.LastOrDefault(m => m.Name.Equals(section, StringComparison.OrdinalIgnoreCase))?.Value;
 
-    /// <summary>The first name, with a number where needed, that no other value has.</summary>
+    /// <summary>Returns the first name, numbered if necessary, that is unused or already has this value.</summary>
     private static (string Name, bool IsThere)? KeyFor(
         JsonValue? known,
         string section,

@@ -1,18 +1,18 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>A fluent chain of calls as it is written, head first.</summary>
+/// <summary>Navigates and rewrites fluent call chains on an <c>IHttpClientBuilder</c>.</summary>
 internal static class BuilderChainSyntax
 {
     private const string Builder = "IHttpClientBuilder";
 
-    /// <summary>The call whose method has that name.</summary>
+    /// <summary>Returns the invocation whose method name is the given node, or null if the node is not an invoked name.</summary>
     public static InvocationExpressionSyntax? CallOf(SyntaxNode name)
     {
         var method = name.Parent is MemberAccessExpressionSyntax access && access.Name == name ? access : name;
         return method.Parent is InvocationExpressionSyntax call && call.Expression == method ? call : null;
     }
 
-    /// <summary>The call that the chain applies to this one; null at its end.</summary>
+    /// <summary>Returns the next call in the chain, or null if the chain ends here.</summary>
     public static InvocationExpressionSyntax? Next(ExpressionSyntax call) =>
         call.Parent is MemberAccessExpressionSyntax { Parent: InvocationExpressionSyntax next } access
         && access.Expression == call
@@ -20,7 +20,7 @@ internal static class BuilderChainSyntax
             ? next
             : null;
 
-    /// <summary>The last call of the chain that still is a client builder; null when the first one is none.</summary>
+    /// <summary>Returns the last consecutive call that returns a client builder, or null if the first call does not.</summary>
     public static InvocationExpressionSyntax? LastBuilder(
         InvocationExpressionSyntax call,
         SemanticModel model,
@@ -39,7 +39,7 @@ internal static class BuilderChainSyntax
     public static bool IsBuilder(ExpressionSyntax expression, SemanticModel model, CancellationToken cancellationToken) =>
         model.GetTypeInfo(expression, cancellationToken).Type is { Name: Builder };
 
-    /// <summary>The calls up to this one, the first of them first, and what they start from.</summary>
+    /// <summary>Returns the initial receiver of the chain and its calls up to <paramref name="last"/>, in source order.</summary>
     public static (ExpressionSyntax Head, List<InvocationExpressionSyntax> Links) Links(InvocationExpressionSyntax last)
     {
         var links = new List<InvocationExpressionSyntax>();
@@ -56,13 +56,13 @@ internal static class BuilderChainSyntax
     public static string NameOf(InvocationExpressionSyntax link) =>
         ((MemberAccessExpressionSyntax)link.Expression).Name.Identifier.ValueText;
 
-    /// <summary>The links applied to another receiver.</summary>
+    /// <summary>Rebuilds a chain of calls on a different receiver.</summary>
     public static ExpressionSyntax Apply(ExpressionSyntax receiver, IEnumerable<InvocationExpressionSyntax> links) =>
         links.Aggregate(receiver, (at, link) =>
             link.WithExpression(((MemberAccessExpressionSyntax)link.Expression).WithExpression(at)).WithoutTrivia()
         );
 
-    /// <summary>True where the value of the expression is dropped, so that it may become one of another type.</summary>
+    /// <summary>Returns true if the value of the expression is discarded, so that a fix may change its type.</summary>
     public static bool IsDropped(ExpressionSyntax expression, SemanticModel model, CancellationToken cancellationToken) =>
         expression.Parent switch
         {

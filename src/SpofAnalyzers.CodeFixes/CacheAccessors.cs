@@ -18,9 +18,10 @@ internal sealed class CacheAccessors
     private readonly bool _isNullable;
     private readonly HashSet<string> _used = [];
 
-    /// <param name="field">The dictionary. Its name is kept for the cache, and is part of each cache key.</param>
+    /// <summary>Creates a rewriter for one dictionary field.</summary>
+    /// <param name="field">The dictionary field. The cache field keeps its name, which is also part of each cache key.</param>
     /// <param name="model">The semantic model of the document.</param>
-    /// <param name="position">A position in the class of the field.</param>
+    /// <param name="position">A position in the class that declares the field.</param>
     public CacheAccessors(IFieldSymbol field, SemanticModel model, int position)
     {
         var arguments = ((INamedTypeSymbol)field.Type).TypeArguments;
@@ -38,7 +39,9 @@ internal sealed class CacheAccessors
         _remove = Code.FindFreeName("Remove" + entry, model, position);
     }
 
-    /// <summary>Returns the syntax of a use of the dictionary and its replacement. Returns null if a cache has no equivalent.</summary>
+    /// <summary>
+    /// Returns the syntax of a use of the dictionary and its replacement. Returns null if a cache has no equivalent.
+    /// </summary>
     public (SyntaxNode Use, Func<SyntaxNode, SyntaxNode> Rewrite)? Rewrite(IOperation? use)
     {
         if (
@@ -81,7 +84,7 @@ internal sealed class CacheAccessors
     /// <summary>Returns the declaration that replaces the dictionary.</summary>
     public MemberDeclarationSyntax CreateField() => Code.Member($"private readonly IDistributedCache {_field};");
 
-    /// <summary>Returns the class with a constructor parameter for the cache, and with the methods that <see cref="Rewrite"/> has used.</summary>
+    /// <summary>Adds a constructor parameter for the cache, and the helper methods that <see cref="Rewrite"/> has used.</summary>
     public ClassDeclarationSyntax AddMembers(ClassDeclarationSyntax owner, SyntaxNode root)
     {
         var line = StatementSplit.LineEnd(root);

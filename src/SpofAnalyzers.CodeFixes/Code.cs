@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.Simplification;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Makes code for fixes: names are written in full and shortened to what the document imports.</summary>
+/// <summary>Parses generated code for fixes. Fully qualified names are simplified according to the document's imports.</summary>
 internal static class Code
 {
     public static ExpressionSyntax Expression(string text) => Finished(SyntaxFactory.ParseExpression(text));
@@ -12,7 +12,7 @@ internal static class Code
 
     public static MemberDeclarationSyntax Member(string text) => Finished(SyntaxFactory.ParseMemberDeclaration(text)!);
 
-    /// <summary>Returns a name, with a number if that is needed, that no symbol has at a position.</summary>
+    /// <summary>Returns the name, with a number appended if a symbol of that name is already in scope at the position.</summary>
     public static string FindFreeName(string name, SemanticModel model, int position) =>
         Enumerable
             .Range(2, int.MaxValue - 2)

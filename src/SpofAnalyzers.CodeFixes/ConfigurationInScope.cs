@@ -2,10 +2,13 @@ using Spof.Text;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Finds how the code at a place can read configuration.</summary>
+/// <summary>Finds an <c>IConfiguration</c> that is in scope, and generates expressions that read from it.</summary>
 internal static class ConfigurationInScope
 {
-    /// <summary>An expression of type <c>IConfiguration</c> (<c>configuration</c>, <c>builder.Configuration</c>); null when there is none, or a constant is wanted.</summary>
+    /// <summary>
+    /// Returns an <c>IConfiguration</c> expression, such as <c>configuration</c> or <c>builder.Configuration</c>. Returns null if
+    /// none is in scope or the context requires a constant.
+    /// </summary>
     public static string? Find(SyntaxNode node, SemanticModel model)
     {
         if (!CanReadVariables(node))
@@ -50,7 +53,7 @@ internal static class ConfigurationInScope
         return owner;
     }
 
-    /// <summary>The read of a connection string where code at the place can read configuration; null where it cannot.</summary>
+    /// <summary>Returns code that reads a connection string, or null if no configuration is in scope at the node.</summary>
     public static string? ConnectionString(string name, SyntaxNode place, SemanticModel model)
     {
         if (Find(place, model) is not { } configuration)
@@ -59,27 +62,27 @@ internal static class ConfigurationInScope
         }
 
         var read = configuration + ".GetConnectionString(" + SymbolDisplay.FormatLiteral(name, quote: true) + ")";
-        return
-            model
-                .GetSpeculativeSymbolInfo(
-                    place.SpanStart,
-                    SyntaxFactory.ParseExpression(read),
-                    SpeculativeBindingOption.BindAsExpression
-                )
-                .Symbol
-                is null
-            ? Indexed(configuration, "ConnectionStrings:" + name)
-            : read;
+        var binding = model.GetSpeculativeSymbolInfo(
+            place.SpanStart,
+            SyntaxFactory.ParseExpression(read),
+            SpeculativeBindingOption.BindAsExpression
+        );
+        return binding.Symbol is null ? Indexed(configuration, "ConnectionStrings:" + name) : read;
     }
 
-    /// <summary>The read of a key in place of a text: never null, by <c>!</c> where the compiler would warn. The place must be able to read configuration.</summary>
+    /// <summary>
+    /// Creates an expression that reads a key, with <c>!</c> appended if nullable warnings are enabled. A configuration must be
+    /// in scope at the node.
+    /// </summary>
     public static ExpressionSyntax Read(string key, SyntaxNode place, SemanticModel model)
     {
         var read = ReadKey(key, place, model);
         return Code.Expression(model.GetNullableContext(place.SpanStart).WarningsEnabled() ? read + "!" : read);
     }
 
-    /// <summary>The read of a key with the text that stands at the place as its default. The place must be able to read configuration.</summary>
+    /// <summary>
+    /// Creates an expression that reads a key and falls back to the given expression. A configuration must be in scope.
+    /// </summary>
     public static ExpressionSyntax ReadOr(string key, ExpressionSyntax place, SemanticModel model)
     {
         var read = Code.Expression($"{ReadKey(key, place, model)} ?? {place}");
@@ -104,7 +107,9 @@ internal static class ConfigurationInScope
     private static string Indexed(string configuration, string key) =>
         configuration + "[" + SymbolDisplay.FormatLiteral(key, quote: true) + "]";
 
-    /// <summary>False where C# wants a constant, and where the members of the object are not there yet.</summary>
+    /// <summary>
+    /// Returns false if C# requires a constant at the node, or instance members and captures are unavailable there.
+    /// </summary>
     private static bool CanReadVariables(SyntaxNode node)
     {
         foreach (var at in node.AncestorsAndSelf())
@@ -131,7 +136,9 @@ internal static class ConfigurationInScope
         return true;
     }
 
-    /// <summary>A local must have its value before the place.</summary>
+    /// <summary>
+    /// Returns true if the symbol is a variable that can be read at the node. A local must be declared before it.
+    /// </summary>
     private static bool IsReady(ISymbol symbol, SyntaxNode node) =>
         symbol switch
         {
@@ -141,7 +148,7 @@ internal static class ConfigurationInScope
             _ => false,
         };
 
-    /// <summary>A member of the object is no member of a static method or of a nested type's object.</summary>
+    /// <summary>Returns false for an instance member that is used from a static member or from a nested type.</summary>
     private static bool IsReachable(ISymbol symbol, ISymbol? member)
     {
         if (symbol.IsStatic || symbol is ILocalSymbol or IParameterSymbol)
@@ -160,7 +167,9 @@ internal static class ConfigurationInScope
         return false;
     }
 
-    /// <summary>The member of a type that the symbol is part of: of a lambda or local function, the one around it.</summary>
+    /// <summary>
+    /// Returns the type member that contains the symbol. For a lambda or local function, that is the enclosing member.
+    /// </summary>
     private static ISymbol? Member(ISymbol? symbol)
     {
         while (symbol is { ContainingSymbol: not INamedTypeSymbol })

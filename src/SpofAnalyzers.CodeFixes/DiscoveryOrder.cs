@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// Takes a chain that holds <c>AddServiceDiscovery</c> apart, so that resilience comes first. In one chain that order does not compile: the
-/// resilience handler returns another builder.
+/// Splits a call chain that contains <c>AddServiceDiscovery</c> into statements so that resilience is added first. That order
+/// does not compile in a single chain, because adding the resilience handler returns a different builder type.
 /// </summary>
 internal static class DiscoveryOrder
 {
@@ -11,11 +11,11 @@ internal static class DiscoveryOrder
     public static bool Holds(IEnumerable<InvocationExpressionSyntax> links) =>
         links.Any(l => BuilderChainSyntax.NameOf(l) == Discovery);
 
-    /// <summary>The statements that stand for the chain; null when discovery is not part of it.</summary>
-    /// <param name="chain">Outermost call.</param>
-    /// <param name="isResilience">Tells the call that must come first, and what configures it, from the others.</param>
-    /// <param name="added">Makes the resilience call from the builder where the chain has none.</param>
-    /// <param name="model">Model of the document.</param>
+    /// <summary>Returns the statements that replace the chain, or null if the chain does not add service discovery.</summary>
+    /// <param name="chain">The outermost call of the chain.</param>
+    /// <param name="isResilience">Identifies the resilience call. That call and those after it are moved first.</param>
+    /// <param name="added">Appends a resilience call to a builder, or null if the chain already has one.</param>
+    /// <param name="model">The semantic model of the document.</param>
     public static IReadOnlyList<StatementSyntax>? Statements(
         InvocationExpressionSyntax chain,
         Func<InvocationExpressionSyntax, bool> isResilience,

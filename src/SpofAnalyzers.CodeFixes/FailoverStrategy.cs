@@ -5,7 +5,9 @@ internal static class FailoverStrategy
 {
     public const string Name = "FailoverExecutionStrategy";
 
-    /// <summary>Replaces a call of <c>EnableRetryOnFailure</c>. Returns null if it has limits, which its owner has to carry over.</summary>
+    /// <summary>
+    /// Replaces an <c>EnableRetryOnFailure</c> call. Returns null if it has arguments, which the user must migrate.
+    /// </summary>
     public static InvocationExpressionSyntax? Replace(InvocationExpressionSyntax provider, Location retries, string setStrategy)
     {
         if (

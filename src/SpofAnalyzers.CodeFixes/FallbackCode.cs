@@ -1,9 +1,13 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Writes a fallback strategy for an HTTP client. The strategy returns the failure unchanged until the user completes it.</summary>
+/// <summary>
+/// Writes a fallback strategy for an HTTP client. The strategy returns the failure unchanged until the user completes it.
+/// </summary>
 internal static class FallbackCode
 {
-    /// <summary>Splits the registration into statements, so that the fallback is the first and therefore the outermost handler.</summary>
+    /// <summary>
+    /// Splits the registration into statements, so that the fallback is the first and therefore the outermost handler.
+    /// </summary>
     /// <param name="root">The root of the document.</param>
     /// <param name="registration">The call that registers the client.</param>
     /// <param name="addHandler">Appends a resilience handler to a builder. Null if the client already has one.</param>

@@ -3,8 +3,8 @@ using Microsoft.CodeAnalysis.CodeActions;
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// Moves all addresses of a document, a project or a solution to configuration in one pass. Each place sees the keys of those before it: fixed one by one
-/// and merged, two places would add the same key to the same file.
+/// Moves all addresses in a document, project or solution to configuration in one pass. Each fix sees the keys of the earlier
+/// ones. If they were computed separately and merged, two fixes could add the same key to the same file.
 /// </summary>
 internal sealed class FixAllAddresses : FixAllProvider
 {
@@ -19,7 +19,7 @@ internal sealed class FixAllAddresses : FixAllProvider
             .Where(p => p.Document is not null)
             .ToLookup(p => p.Document!.Project.Id);
 
-        // Who asks without a kind takes what each place offers.
+        // Without a known equivalence key, apply whichever kind of fix each diagnostic offers.
         var title = fixAllContext.CodeActionEquivalenceKey is AddressMoves.Move or AddressMoves.Default
             ? fixAllContext.CodeActionEquivalenceKey
             : null;
@@ -52,7 +52,7 @@ internal sealed class FixAllAddresses : FixAllProvider
             : CodeAction.Create(title ?? AddressMoves.Default, _ => Task.FromResult(solution), title ?? AddressMoves.Default);
     }
 
-    /// <summary>The keys of a project, none of them given yet.</summary>
+    /// <summary>Creates a planner for the project, with no moves planned yet.</summary>
     public static async Task<AddressMoves> MovesOfAsync(Project project, CancellationToken cancellationToken) =>
         new(
             AppSettings.SettingsOfProject(project) is { } file
@@ -62,7 +62,7 @@ internal sealed class FixAllAddresses : FixAllProvider
             await AppSettings.GetReservedKeysAsync(project, cancellationToken).ConfigureAwait(false)
         );
 
-    /// <summary>The solution with what has moved to the project's file.</summary>
+    /// <summary>Returns the solution with the moved addresses written to the project's <c>appsettings.json</c>.</summary>
     public static Solution WithSettings(Solution solution, Project project, AddressMoves moves) =>
         AppSettings.SettingsOfProject(project) is { } file
         && file.TryGetText(out var before)

@@ -5,13 +5,15 @@ using Spof.Text;
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// Fixes all places that offer the same fix, in one pass over each document. Who asks names the fix by the key that one place offers.
-/// <c>dotnet format</c> takes the first place of its list and has no key when that one cannot be fixed; here the first place that has one decides,
-/// so that one unfixable place does not keep all others from being fixed.
+/// Applies the same fix to all diagnostics that offer it, in one pass over each document. The caller identifies the fix by its
+/// equivalence key. <c>dotnet format</c> takes the key from its first diagnostic and passes none if that one has no fix. In that
+/// case the first repeatable fix is used, so that one unfixable diagnostic does not block the others.
 /// </summary>
 internal sealed class FixAllPlaces : FixAllProvider
 {
-    /// <summary>The key of a fix that is right for the place where it was chosen only. Chosen for all places, it stands for the fix that can be repeated.</summary>
+    /// <summary>
+    /// The key of a fix that must not be applied in bulk. Fix All with this key applies the repeatable fix instead.
+    /// </summary>
     public const string OnePlace = "one place";
 
     /// <summary>
@@ -63,7 +65,9 @@ internal sealed class FixAllPlaces : FixAllProvider
         return actions;
     }
 
-    /// <summary>The batch fixer merges changes to source files only, so those to configuration files are merged here.</summary>
+    /// <summary>
+    /// Applies the actions. The batch fixer merges only source changes, so configuration changes are merged here.
+    /// </summary>
     private static async Task<Solution> ApplyAsync(
         FixAllContext context,
         List<CodeAction> actions,
@@ -111,7 +115,7 @@ internal sealed class FixAllPlaces : FixAllProvider
                 .FirstOrDefault()
                 ?.ChangedSolution;
 
-    /// <summary>What is reported in the scope that was asked for.</summary>
+    /// <summary>Returns the diagnostics in the requested Fix All scope.</summary>
     public static async Task<IEnumerable<Diagnostic>> DiagnosticsAsync(FixAllContext context)
     {
         if (context.Scope != FixAllScope.Solution)

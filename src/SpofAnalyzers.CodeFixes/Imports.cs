@@ -2,14 +2,15 @@ using Microsoft.CodeAnalysis.Formatting;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Adds the import that an extension method of a fix needs.</summary>
+/// <summary>Adds the using directives that generated code needs.</summary>
 internal static class Imports
 {
+    /// <summary>Adds a using directive in alphabetical order, unless the namespace is already imported.</summary>
     /// <param name="root">The changed root.</param>
-    /// <param name="model">Model of the document before the change.</param>
-    /// <param name="position">Where the method is called, before the change.</param>
-    /// <param name="imported">The namespace.</param>
-    /// <param name="type">A type of it: where its name is known, the import is there.</param>
+    /// <param name="model">The semantic model of the document before the change.</param>
+    /// <param name="position">The position of the generated code in the unchanged document.</param>
+    /// <param name="imported">The namespace to import.</param>
+    /// <param name="type">The name of a type in that namespace. If it resolves, the namespace is already imported.</param>
     public static SyntaxNode With(SyntaxNode root, SemanticModel model, int position, string imported, string type)
     {
         if (root is not CompilationUnitSyntax unit || !model.LookupNamespacesAndTypes(position, name: type).IsEmpty)

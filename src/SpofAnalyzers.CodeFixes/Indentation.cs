@@ -1,15 +1,15 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Moves whole lines to the right; what is inside of a text literal stays.</summary>
+/// <summary>Indents lines of code without changing the content of string literals.</summary>
 internal static class Indentation
 {
-    /// <summary>The statement one level deeper.</summary>
+    /// <summary>Indents a statement by one level.</summary>
     public static StatementSyntax Deeper(StatementSyntax statement) =>
         statement.ReplaceTokens(statement.DescendantTokens(), (token, _) =>
             token.WithLeadingTrivia(Deeper(token.LeadingTrivia, StartsLine(token)))
         );
 
-    /// <summary>What one level adds to blanks like these.</summary>
+    /// <summary>Returns one level of indentation in the style of the given whitespace: a tab or four spaces.</summary>
     public static string Step(SyntaxTrivia blanks) =>
         blanks.ToString().StartsWith("\t", StringComparison.Ordinal) ? "\t" : "    ";
 

@@ -5,14 +5,14 @@ using Spof.Text;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Adds to a JSON text; comments and layout stay as they are, and what is added is laid out like its neighbours.</summary>
+/// <summary>Inserts properties into JSON text. Preserves comments and formatting, and matches the surrounding layout.</summary>
 internal static class JsonInsertion
 {
-    /// <summary>A member behind the last one of an object.</summary>
-    /// <param name="source">The text.</param>
-    /// <param name="parent">The object.</param>
-    /// <param name="value">The value as it is to be written.</param>
-    /// <param name="names">Name of the member; with more than one, each is an object that holds the next.</param>
+    /// <summary>Returns the text change that appends a property to an object.</summary>
+    /// <param name="source">The JSON text.</param>
+    /// <param name="parent">The object to append to.</param>
+    /// <param name="value">The property value, as JSON text.</param>
+    /// <param name="names">The property name. Additional names create nested objects.</param>
     public static TextChange Member(string source, JsonValue parent, string value, params string[] names)
     {
         var newLine = source.IndexOf("\r\n", StringComparison.Ordinal) >= 0 ? "\r\n" : "\n";
@@ -54,29 +54,31 @@ internal static class JsonInsertion
         return quoted.Append('"').ToString();
     }
 
-    /// <param name="value">The innermost value.</param>
-    /// <param name="names">Names from the outermost.</param>
-    /// <param name="at">The name to begin with.</param>
-    /// <param name="newLine">Line end; null to stay on one line.</param>
-    /// <param name="indent">Blanks before the member.</param>
-    /// <param name="step">Blanks that each level adds.</param>
+    /// <summary>Formats a property, with one nested object for each additional name.</summary>
+    /// <param name="value">The innermost value, as JSON text.</param>
+    /// <param name="names">The property names, outermost first.</param>
+    /// <param name="at">The index of the first name to format.</param>
+    /// <param name="newLine">The line ending, or null to format on a single line.</param>
+    /// <param name="indent">The indentation of the property.</param>
+    /// <param name="step">The indentation that each nesting level adds.</param>
     private static string Text(string value, string[] names, int at, string? newLine, string indent, string step)
     {
         var name = Quoted(names[at]) + ": ";
-        return at + 1 == names.Length ? name + value
-            : newLine is null ? name + "{ " + Text(value, names, at + 1, null, "", "") + " }"
-            : name
-                + "{"
-                + newLine
-                + indent
-                + step
-                + Text(value, names, at + 1, newLine, indent + step, step)
-                + newLine
-                + indent
-                + "}";
+        if (at + 1 == names.Length)
+        {
+            return name + value;
+        }
+
+        if (newLine is null)
+        {
+            return name + "{ " + Text(value, names, at + 1, null, "", "") + " }";
+        }
+
+        var nested = Text(value, names, at + 1, newLine, indent + step, step);
+        return name + "{" + newLine + indent + step + nested + newLine + indent + "}";
     }
 
-    /// <summary>The blanks that the line starts with.</summary>
+    /// <summary>Returns the leading whitespace of the line that contains the offset.</summary>
     private static string Indent(string source, int at)
     {
         var start = at == 0 ? 0 : source.LastIndexOf('\n', at - 1) + 1;

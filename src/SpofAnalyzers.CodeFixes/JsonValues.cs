@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis.FindSymbols;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Decides whether a JSON copy can replace a shared object.</summary>
+/// <summary>Determines whether a shared object can be replaced by a copy that is serialized as JSON.</summary>
 internal static class JsonValues
 {
     private static readonly string[] Scalars = ["Guid", "DateTimeOffset", "DateOnly", "TimeOnly", "TimeSpan", "Uri"];
@@ -46,7 +46,9 @@ internal static class JsonValues
             _ => Scalars.Contains(type.Name),
         };
 
-    /// <summary>Returns true for a record that consists only of its primary constructor, without attributes or a base record.</summary>
+    /// <summary>
+    /// Returns true for a record that consists only of its primary constructor, without attributes or a base record.
+    /// </summary>
     private static bool IsPositional(INamedTypeSymbol record, HashSet<INamedTypeSymbol> records) =>
         record.DeclaringSyntaxReferences is [var only]
         && only.GetSyntax() is RecordDeclarationSyntax { Members: [], BaseList: null, ParameterList: { } parameters }

@@ -1,15 +1,16 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Statements of a block that mean the same in a lambda, and the same again when it runs a second time.</summary>
-/// <param name="First">Index of the first statement.</param>
-/// <param name="Count">Number of statements.</param>
-/// <param name="IsAsync">True when they wait for something.</param>
-/// <param name="ReturnsValue">True when they give the result of the function, whichever way they end.</param>
+/// <summary>Represents a range of statements in a block that can be moved into a lambda and safely run again.</summary>
+/// <param name="First">The index of the first statement.</param>
+/// <param name="Count">The number of statements.</param>
+/// <param name="IsAsync">True if the statements contain an <c>await</c>.</param>
+/// <param name="ReturnsValue">True if every path through the statements returns the result of the function.</param>
 internal sealed record RepeatableBlock(int First, int Count, bool IsAsync, bool ReturnsValue)
 {
     /// <summary>
-    /// The statement and, where what it declares lives on, all that follow it in its block; null when they cannot be moved: they jump out of
-    /// the block, use what a lambda may not, or change variables from outside, which a second run would find changed.
+    /// Returns the range that starts at the statement. It extends to the end of the block if the statement's variables stay in
+    /// scope. Returns null if the statements jump out of the block, use variables that a lambda cannot capture, or write to outer
+    /// variables, which a retry would see modified.
     /// </summary>
     public static RepeatableBlock? From(StatementSyntax first, BlockSyntax block, SemanticModel model)
     {
@@ -71,7 +72,7 @@ internal sealed record RepeatableBlock(int First, int Count, bool IsAsync, bool 
             _ => null,
         };
 
-    /// <summary>Variables from outside are read only.</summary>
+    /// <summary>Returns true if the statements do not write to any variable that is declared outside of them.</summary>
     private static bool StartsAlike(DataFlowAnalysis data) =>
         !data.WrittenInside.Any(s =>
             !data.VariablesDeclared.Contains(s, SymbolEqualityComparer.Default) && s is not IParameterSymbol { IsThis: true }
@@ -94,11 +95,13 @@ internal sealed record RepeatableBlock(int First, int Count, bool IsAsync, bool 
         model.GetTypeInfo(type).Type switch
         {
             INamedTypeSymbol { TypeArguments: [var result] } when isAsync => result,
-            { Name: "Task" or "ValueTask" } => null, // Handed on without waiting: the transaction may be over before.
+            { Name: "Task" or "ValueTask" } => null, // The task is not awaited, so it may outlive the transaction.
             var result => isAsync ? null : result,
         };
 
-    /// <summary>The type of a lambda follows from what it returns, so that must be the type of the function itself.</summary>
+    /// <summary>
+    /// Returns true if the expression has exactly the result type. A lambda infers its type from what it returns.
+    /// </summary>
     private static bool IsOf(ExpressionSyntax returned, ITypeSymbol result, SemanticModel model) =>
         SymbolEqualityComparer.Default.Equals(model.GetTypeInfo(returned).Type, result);
 

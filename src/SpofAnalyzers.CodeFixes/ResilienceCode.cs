@@ -1,20 +1,20 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Writes the standard resilience handler and finds out whether it is there to be written.</summary>
+/// <summary>Generates calls that add the standard resilience handler, and checks that its package is referenced.</summary>
 internal static class ResilienceCode
 {
     public const string Package = "Microsoft.Extensions.Http.Resilience";
 
     private const string OptionsExtensions = "HttpRetryStrategyOptionsExtensions";
 
-    /// <summary>True when the project references the package.</summary>
+    /// <summary>Returns true if the project references the resilience package.</summary>
     public static bool Resolves(Compilation compilation) =>
         compilation.GetTypeByMetadataName("Microsoft.Extensions.DependencyInjection.ResilienceHttpClientBuilderExtensions")
             is not null;
 
-    /// <summary>The call that adds the handler to a builder.</summary>
-    /// <param name="builder">The builder; its trailing trivia stays with it when the chain goes on in a new line.</param>
-    /// <param name="readsOnly">True where no call changes anything, so that all may be sent again.</param>
+    /// <summary>Creates the call that adds the standard resilience handler to a builder.</summary>
+    /// <param name="builder">The builder expression. Its trailing trivia moves to the end of the new call.</param>
+    /// <param name="readsOnly">True if the client sends only safe requests, so that all of them can be retried.</param>
     public static InvocationExpressionSyntax AddStandardHandler(ExpressionSyntax builder, bool readsOnly)
     {
         var dot = SyntaxFactory.Token(SyntaxKind.DotToken);
@@ -28,7 +28,7 @@ internal static class ResilienceCode
             && before.GetTrailingTrivia().Any(SyntaxKind.EndOfLineTrivia)
         )
         {
-            // A chain with one call in each line goes on like that.
+            // If the chain has one call per line, put the new call on its own line too.
             receiver = receiver.WithTrailingTrivia(before.GetTrailingTrivia().Last());
             dot = dot.WithLeadingTrivia(
                 last.LeadingTrivia.Reverse().TakeWhile(trivia => trivia.IsKind(SyntaxKind.WhitespaceTrivia))
@@ -46,13 +46,15 @@ internal static class ResilienceCode
             .WithTrailingTrivia(builder.GetTrailingTrivia());
     }
 
-    /// <summary>Arguments of the standard handler: retries are off for what changes something, since it would be done twice.</summary>
+    /// <summary>
+    /// Creates the handler's arguments. Retries are disabled for unsafe HTTP methods, which could take effect twice.
+    /// </summary>
     public static ArgumentListSyntax StandardArguments(bool readsOnly) =>
         readsOnly
             ? SyntaxFactory.ArgumentList()
             : SyntaxFactory.ParseArgumentList("(options => options.Retry.DisableForUnsafeHttpMethods())");
 
-    /// <summary>The root with the import that the extension method for unsafe requests needs.</summary>
+    /// <summary>Adds the using directive that <c>DisableForUnsafeHttpMethods</c> requires.</summary>
     public static SyntaxNode WithImport(SyntaxNode root, SemanticModel model, int position) =>
         Imports.With(root, model, position, Package, OptionsExtensions);
 }

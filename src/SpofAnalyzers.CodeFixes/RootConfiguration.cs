@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Detects an <c>IConfiguration</c> in which a full key would not be found, because it is a section or is not set.</summary>
+/// <summary>
+/// Detects an <c>IConfiguration</c> in which a full key would not be found, because it is a section or is not set.
+/// </summary>
 internal static class RootConfiguration
 {
     /// <summary>Returns false if the source shows that the variable may hold a section or null.</summary>
@@ -47,7 +49,9 @@ internal static class RootConfiguration
             .OfType<InvocationExpressionSyntax>()
             .Any(call => GetName(call.Expression) is "GetSection" or "GetRequiredSection");
 
-    /// <summary>Returns true if a constructor calls a method of its class before the assignment. That method would read null.</summary>
+    /// <summary>
+    /// Returns true if a constructor calls a method of its class before the assignment. That method would read null.
+    /// </summary>
     private static bool FollowsOwnCall(AssignmentExpressionSyntax assignment) =>
         assignment.FirstAncestorOrSelf<ConstructorDeclarationSyntax>() is { } constructor
         && constructor

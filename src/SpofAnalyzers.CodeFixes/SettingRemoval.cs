@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Takes a setting out of code: an assignment in an initializer or of its own, or a call in a chain.</summary>
+/// <summary>Removes a setting from code: an initializer member, an assignment statement, or a call in a chain.</summary>
 internal static class SettingRemoval
 {
-    /// <summary>The root without the setting; null where something else would have to change too.</summary>
+    /// <summary>Returns the root without the setting, or null if removing it would require other changes.</summary>
     public static SyntaxNode? Without(SyntaxNode root, SyntaxNode setting) =>
         setting switch
         {

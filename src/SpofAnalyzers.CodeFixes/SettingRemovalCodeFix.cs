@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>A fix that takes one setting out, so that the default holds again.</summary>
-/// <param name="rule">Id of the rule.</param>
-/// <param name="title">What the lightbulb says.</param>
+/// <summary>The base class of code fixes that remove a setting to restore its default.</summary>
+/// <param name="rule">The ID of the rule.</param>
+/// <param name="title">The title of the code action.</param>
 public abstract class SettingRemovalCodeFix(string rule, string title) : SpofCodeFix(rule)
 {
     protected sealed override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)

@@ -4,14 +4,14 @@ using Spof.Text;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Base of the fixes in configuration files, which the compiler knows as additional files.</summary>
-/// <param name="rule">Id of the rule.</param>
-/// <param name="title">What the lightbulb says.</param>
+/// <summary>The base class of code fixes for configuration files, which the compiler receives as additional files.</summary>
+/// <param name="rule">The ID of the rule.</param>
+/// <param name="title">The title of the code action.</param>
 public abstract class SettingsCodeFix(string rule, string title) : CodeFixProvider
 {
     public sealed override ImmutableArray<string> FixableDiagnosticIds { get; } = ImmutableArray.Create(rule);
 
-    /// <summary>None: the batch fixer puts together changes of source files only.</summary>
+    /// <summary>Returns null, because the batch fixer merges changes to source files only.</summary>
     public sealed override FixAllProvider? GetFixAllProvider() => null;
 
     public sealed override async Task RegisterCodeFixesAsync(CodeFixContext context)
@@ -44,6 +44,6 @@ public abstract class SettingsCodeFix(string rule, string title) : CodeFixProvid
         }
     }
 
-    /// <summary>What changes in the file; null where there is nothing to offer.</summary>
+    /// <summary>Returns the change to the file, or null if no fix is available.</summary>
     private protected abstract TextChange? Change(string source, JsonValue root, Diagnostic diagnostic);
 }

@@ -7,17 +7,19 @@ namespace SpofAnalyzers.CodeFixes;
 /// <summary>Fixes a connection string in the configuration files that a diagnostic in code points to.</summary>
 internal static class SettingsEdit
 {
-    /// <summary>Offers to edit every value that the additional locations of a diagnostic show. Returns false if there is none.</summary>
-    /// <param name="context">Where to register.</param>
-    /// <param name="diagnostic">What it fixes.</param>
-    /// <param name="edit">Returns the title of the fix and the new value; null if it cannot fix a value.</param>
+    /// <summary>
+    /// Registers a fix that edits every value at the diagnostic's additional locations. Returns false if it cannot.
+    /// </summary>
+    /// <param name="context">The context in which to register the fix.</param>
+    /// <param name="diagnostic">The diagnostic to fix.</param>
+    /// <param name="edit">Returns the title of the fix and the new value, or null if it cannot fix a value.</param>
     public static async Task<bool> TryOfferAsync(
         CodeFixContext context,
         Diagnostic diagnostic,
         Func<string, (string Title, string Text)?> edit
     )
     {
-        // An option must not be appended to a value that the code continues.
+        // An option must not be appended to a value that the code concatenates with more text.
         if (diagnostic.Properties.ContainsKey("isEmbedded"))
         {
             return false;

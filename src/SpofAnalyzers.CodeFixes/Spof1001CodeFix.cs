@@ -3,8 +3,8 @@ using Microsoft.CodeAnalysis.CodeActions;
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// SPOF1001 and SPOF1002: reads the address from configuration. It moves to <c>appsettings.json</c> where the compiler is given that file and the host can write it;
-/// else it stays as the default, so that the program goes on as before.
+/// Fixes SPOF1001 and SPOF1002 by reading the address from configuration. The address moves to <c>appsettings.json</c> if that is
+/// an additional file that the host can write. Otherwise, it stays in the code as the default, which preserves the behavior.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof1001CodeFix))]
 public sealed class Spof1001CodeFix() : SpofCodeFix("SPOF1001", "SPOF1002")

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF1004: reads the region of AWS clients from configuration; the written one stays as the default.</summary>
+/// <summary>Fixes SPOF1004 by reading the AWS region from configuration, with the hard-coded region as the default.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof1004CodeFix))]
 public sealed class Spof1004CodeFix() : SpofCodeFix("SPOF1004")
 {
@@ -10,7 +10,9 @@ public sealed class Spof1004CodeFix() : SpofCodeFix("SPOF1004")
 
     private const string Key = "AWS:Region";
 
-    /// <summary>Parts of the names of the fields: <c>EUWest1</c> is <c>eu-west-1</c>.</summary>
+    /// <summary>
+    /// Matches the parts of a <c>RegionEndpoint</c> field name. For example, <c>EUWest1</c> is <c>eu-west-1</c>.
+    /// </summary>
     private static readonly Regex Field = new(
         "^(?<area>US|EU|AP|SA|CA|AF|ME|IL|MX)(?<side>North|South|East|West|Central|Northeast|Northwest|Southeast|Southwest)(?<number>[0-9])$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF1006: lets the proxy take a destination out that fails the requests sent to it.</summary>
+/// <summary>Fixes SPOF1006 by enabling passive health checks, so that the proxy stops using a failing destination.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof1006CodeFix))]
 public sealed class Spof1006CodeFix() : SpofCodeFix("SPOF1006")
 {
@@ -11,7 +11,7 @@ public sealed class Spof1006CodeFix() : SpofCodeFix("SPOF1006")
 
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        // A health check does not help a cluster of one, and settings that are written out are the owner's.
+        // A health check does not help a cluster with one destination, and existing health check settings are left to the user.
         if (
             node is BaseObjectCreationExpressionSyntax { Initializer: { } initializer }
             && !Sets(initializer, "HealthCheck")

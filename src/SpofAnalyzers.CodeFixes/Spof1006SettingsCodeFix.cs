@@ -3,7 +3,7 @@ using Spof.Text;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF1006 in a configuration file: lets the proxy take a destination out that fails the requests sent to it.</summary>
+/// <summary>Fixes SPOF1006 in a configuration file by enabling passive health checks for the cluster.</summary>
 [ExportCodeFixProvider(
     LanguageNames.CSharp,
     Name = nameof(Spof1006SettingsCodeFix),
@@ -19,7 +19,7 @@ public sealed class Spof1006SettingsCodeFix() : SettingsCodeFix("SPOF1006", "Ena
             ? JsonInsertion.Member(source, cluster, "true", "HealthCheck", "Passive", "Enabled")
             : null;
 
-    /// <summary>The object whose destinations hold the place.</summary>
+    /// <summary>Returns the cluster object whose <c>Destinations</c> property contains the offset, or null.</summary>
     private static JsonValue? Cluster(JsonValue root, int at)
     {
         for (var value = root; value is { Kind: JsonKind.Object }; )

@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis.Formatting;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF2002: removes the losing setting, spells a keyword as the driver does, or asks for the primary of a host list.</summary>
+/// <summary>Fixes SPOF2002 by removing the conflicting setting, respelling a keyword, or targeting the primary host.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2002CodeFix))]
 public sealed class Spof2002CodeFix() : SpofCodeFix("SPOF2002")
 {

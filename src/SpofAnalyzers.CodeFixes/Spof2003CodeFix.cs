@@ -4,8 +4,8 @@ using Microsoft.CodeAnalysis.Operations;
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// SPOF2003: enables retries, for a lost connection too. Where the code begins transactions of its own the strategy would throw, so that the fix warns
-/// there and is not offered for many places at once.
+/// Fixes SPOF2003 by enabling retries, including for lost connections. If the code starts its own transactions, the retrying
+/// strategy would throw, so the fix shows a warning and is excluded from Fix All.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2003CodeFix))]
 public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
@@ -71,7 +71,9 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         Offer(context, diagnostic, Title + TransactionHint, () => root.ReplaceNode(call, warned), repeatable: false);
     }
 
-    /// <summary>Replaces or adds the retries with a strategy that also covers a host list, and declares its class if that is missing.</summary>
+    /// <summary>
+    /// Registers a fix that sets an execution strategy for host lists, and declares its class if it is missing.
+    /// </summary>
     private static void OfferStrategy(
         CodeFixContext context,
         Diagnostic diagnostic,
@@ -105,14 +107,29 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
         }
     }
 
-    /// <summary>The arguments by which the strategy learns of the error; older versions take them only with all others, here with their defaults.</summary>
-    private static string ErrorNumbers(ITypeSymbol options, string? number) =>
-        number is null ? ""
-        : options.GetMembers(Method).OfType<IMethodSymbol>().Any(m => m.Parameters is [{ Name: "errorNumbersToAdd" }])
-            ? $"errorNumbersToAdd: new[] {{ {number} }}"
-        : $"maxRetryCount: 6, maxRetryDelay: System.TimeSpan.FromSeconds(30), errorNumbersToAdd: new[] {{ {number} }}";
+    /// <summary>
+    /// Formats the arguments that add an error number to the retried errors. Older provider versions have only the overload with
+    /// all parameters, which then gets the default values.
+    /// </summary>
+    private static string ErrorNumbers(ITypeSymbol options, string? number)
+    {
+        if (number is null)
+        {
+            return "";
+        }
 
-    /// <summary>A call that enables retries, with the error among those that it repeats; null where it has a list of its own, which its owner completes.</summary>
+        var hasErrorNumbersOverload = options
+            .GetMembers(Method)
+            .OfType<IMethodSymbol>()
+            .Any(m => m.Parameters is [{ Name: "errorNumbersToAdd" }]);
+        return hasErrorNumbersOverload
+            ? $"errorNumbersToAdd: new[] {{ {number} }}"
+            : $"maxRetryCount: 6, maxRetryDelay: System.TimeSpan.FromSeconds(30), errorNumbersToAdd: new[] {{ {number} }}";
+    }
+
+    /// <summary>
+    /// Adds an error number to a retry call. Returns null if the call has its own list, which the user must extend.
+    /// </summary>
     private static InvocationExpressionSyntax? ForLostConnections(InvocationExpressionSyntax enabled, string number)
     {
         var numbers = Code.Expression($"new[] {{ {number} }}");
@@ -189,7 +206,7 @@ public sealed class Spof2003CodeFix() : SpofCodeFix("SPOF2003")
 
         switch (lambda.Body)
         {
-            // A block that may end early is the owner's to read.
+            // A block with an early return is left to the user, because an appended statement might not run.
             case BlockSyntax block when !block.DescendantNodes().Any(n => n is ReturnStatementSyntax):
                 return lambda.WithBody(block.AddStatements(Code.Statement($"{parameter.Identifier.Text}.{enable};")));
             case InvocationExpressionSyntax

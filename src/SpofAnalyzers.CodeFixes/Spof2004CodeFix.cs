@@ -3,8 +3,8 @@ using Microsoft.CodeAnalysis.CodeActions;
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// SPOF2004: gives the transaction, and what follows it in its block, to the execution strategy. Offered where that block means the same as a
-/// function of its own, and where a second run starts from the same values.
+/// Fixes SPOF2004 by running the transaction and the rest of its block inside the execution strategy. The fix is offered only if
+/// the statements behave the same in a lambda, and a retry starts from the same variable values.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2004CodeFix))]
 public sealed class Spof2004CodeFix() : SpofCodeFix("SPOF2004")

@@ -2,7 +2,9 @@ using Microsoft.CodeAnalysis.Formatting;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF2007: removes the direct connection, so that the driver looks for the other members of the replica set.</summary>
+/// <summary>
+/// Fixes SPOF2007 by removing the direct connection, so that the driver discovers the other replica set members.
+/// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2007CodeFix))]
 public sealed class Spof2007CodeFix() : SpofCodeFix("SPOF2007")
 {
@@ -38,7 +40,9 @@ public sealed class Spof2007CodeFix() : SpofCodeFix("SPOF2007")
         }
     }
 
-    /// <summary>The connection string without the option; null when it has none.</summary>
+    /// <summary>
+    /// Returns the connection string without <c>directConnection=true</c>, or null if it does not have that option.
+    /// </summary>
     private static string? Without(string text)
     {
         const string Option = "directConnection=true";
@@ -49,8 +53,11 @@ public sealed class Spof2007CodeFix() : SpofCodeFix("SPOF2007")
         }
 
         var end = at + Option.Length;
-        return end < text.Length && text[end] == '&' ? text.Remove(at, Option.Length + 1)
-            : end == text.Length ? text.Substring(0, at - 1)
-            : null;
+        if (end == text.Length)
+        {
+            return text.Substring(0, at - 1);
+        }
+
+        return text[end] == '&' ? text.Remove(at, Option.Length + 1) : null;
     }
 }

@@ -2,7 +2,9 @@ using Microsoft.CodeAnalysis.Formatting;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF2008: lets the multiplexer connect later, in its text, its options or its configuration file.</summary>
+/// <summary>
+/// Fixes SPOF2008 by disabling <c>abortConnect</c> in the literal, the options object or the configuration file.
+/// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2008CodeFix))]
 public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
 {
@@ -38,7 +40,9 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
     private static string WithOption(string configuration) =>
         TextLiteral.Without(configuration, ',', "abortConnect").TrimEnd(',', ' ') + ",abortConnect=false";
 
-    /// <summary>Sets the option in code, where the deployment supplies the text and the library has the overload.</summary>
+    /// <summary>
+    /// Registers a fix that sets the option in a callback, for a string that comes from the deployment. Needs the overload.
+    /// </summary>
     private static async Task OfferCallbackAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
         if (
@@ -64,7 +68,7 @@ public sealed class Spof2008CodeFix() : SpofCodeFix("SPOF2008")
         var setting = Code.Expression("AbortOnConnectFail = false");
         if (creation.Initializer is { } initializer)
         {
-            // The last expression carries the space or line break before the brace, which belongs behind the new one.
+            // The whitespace before the closing brace is trivia of the last expression, and must move after the new one.
             var last = initializer.Expressions.LastOrDefault();
             var isTrailing = last is not null && initializer.Expressions.SeparatorCount == initializer.Expressions.Count;
             var expressions =

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// SPOF2011: puts the node into a pool that takes several. It makes room for the others and invents none, so the rule goes on reporting until
-/// one is added.
+/// Fixes SPOF2011 by moving the node into a multi-node pool. The fix cannot know the other nodes, so the diagnostic remains until
+/// the user adds one.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2011CodeFix))]
 public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
@@ -52,7 +52,7 @@ public sealed class Spof2011CodeFix() : SpofCodeFix("SPOF2011")
             _ => null,
         };
 
-    /// <summary>True where the code wants some pool, or names no type at all.</summary>
+    /// <summary>Returns true if the target is a base pool type or <c>var</c>, so that another pool type also compiles.</summary>
     private static bool MayBeAnotherPool(
         ObjectCreationExpressionSyntax creation,
         SemanticModel model,

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF2012: asks for three copies.</summary>
+/// <summary>Fixes SPOF2012 by setting the number of replicas to three.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2012CodeFix))]
 public sealed class Spof2012CodeFix() : SpofCodeFix("SPOF2012")
 {
@@ -8,7 +8,7 @@ public sealed class Spof2012CodeFix() : SpofCodeFix("SPOF2012")
 
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        // A constant that has a name may be meant for more than this place.
+        // Change only a literal, because a named constant may be used elsewhere.
         if (node is LiteralExpressionSyntax literal)
         {
             OfferReplacement(context, diagnostic, Title, root, literal, () =>

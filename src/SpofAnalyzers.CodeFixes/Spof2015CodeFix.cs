@@ -1,12 +1,14 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF2015: declares a durable queue that a majority of the broker's nodes keeps.</summary>
+/// <summary>
+/// Fixes SPOF2015 by declaring a durable quorum queue, which is replicated to a majority of the broker's nodes.
+/// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2015CodeFix))]
 public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
 {
     private const string Title = "Declare a quorum queue (delete or rename an existing queue first)";
 
-    // The text and not Headers.XQueueType: version 6 has no such name, and Confluent.Kafka has another Headers.
+    // Use the literal instead of Headers.XQueueType, which version 6 lacks. Confluent.Kafka also has a type named Headers.
     private const string Arguments =
         "new global::System.Collections.Generic.Dictionary<string, object?> { [\"x-queue-type\"] = \"quorum\" }";
 
@@ -24,7 +26,7 @@ public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
         return Task.CompletedTask;
     }
 
-    /// <summary>A quorum queue must be durable. Returns null if the argument is not a literal.</summary>
+    /// <summary>Sets <c>durable</c> to true, as a quorum queue requires. Returns null if the argument is not a literal.</summary>
     private static ArgumentListSyntax? MakeDurable(ArgumentListSyntax list)
     {
         var argument = list.Arguments.FirstOrDefault(a => a.NameColon?.Name.Identifier.ValueText == "durable")
@@ -34,7 +36,9 @@ public sealed class Spof2015CodeFix() : SpofCodeFix("SPOF2015")
             : null;
     }
 
-    /// <summary>Returns null if the call already has arguments for the queue, which its owner has to extend.</summary>
+    /// <summary>
+    /// Adds the queue type argument. Returns null if the call already has queue arguments, which the user must extend.
+    /// </summary>
     private static ArgumentListSyntax? AddQueueType(ArgumentListSyntax list)
     {
         var given = list.Arguments.FirstOrDefault(a =>

@@ -3,7 +3,9 @@ using Microsoft.CodeAnalysis.Formatting;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF2018: guards the read and the write of a cache, so that its outage is a miss.</summary>
+/// <summary>
+/// Fixes SPOF2018 by wrapping a cache read and write in try/catch, so that a cache outage is treated as a miss.
+/// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof2018CodeFix))]
 public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
 {
@@ -76,7 +78,9 @@ public sealed class Spof2018CodeFix() : SpofCodeFix("SPOF2018")
         });
     }
 
-    /// <summary>Returns true if the guards would hide only failures of the cache, and no other use of the cache would remain unguarded.</summary>
+    /// <summary>
+    /// Returns true if the catch blocks would hide only cache failures, and no other use of the cache is unprotected.
+    /// </summary>
     private static bool CanGuard(ExpressionSyntax read, ExpressionSyntax write, SemanticModel model)
     {
         var hasSideEffects = read.DescendantNodes()

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// SPOF3001 and SPOF3015: adds the standard resilience handler at the end of the registration. A second action also adds
-/// a fallback strategy that the user must complete.
+/// Fixes SPOF3001 and SPOF3015 by adding the standard resilience handler at the end of the registration. A second action also
+/// adds a fallback strategy that the user must complete.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3001CodeFix))]
 public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
@@ -31,7 +31,7 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
 
         if (!ResilienceCode.Resolves(model.Compilation))
         {
-            // Nothing that could be written would compile; which package it takes is worth saying.
+            // The fix would not compile without the package, so offer an action that changes nothing and names the package.
             Offer(context, diagnostic, MissingTitle, () => root, repeatable: false);
             return;
         }
@@ -71,26 +71,18 @@ public sealed class Spof3001CodeFix() : SpofCodeFix("SPOF3001", "SPOF3015")
                 : root.ReplaceNode(chain, ResilienceCode.AddStandardHandler(chain, readsOnly));
         }
 
-        // var client = services.AddHttpClient(…): the handler gets a statement of its own, for the local must stay a builder.
-        return
-            chain.Parent
-                is EqualsValueClauseSyntax
-                {
-                    Parent: VariableDeclaratorSyntax
-                    {
-                        Identifier: var local,
-                        Parent.Parent: LocalDeclarationStatementSyntax declaration
-                    }
-                }
-            && !DiscoveryOrder.Holds(BuilderChainSyntax.Links(chain).Links)
-            ? After(
-                root,
-                declaration,
-                SyntaxFactory.ExpressionStatement(
-                    ResilienceCode.AddStandardHandler(SyntaxFactory.IdentifierName(local.WithoutTrivia()), readsOnly)
-                )
-            )
-            : null;
+        // In "var client = services.AddHttpClient(…)", the local must remain a client builder, so add a separate statement.
+        if (
+            chain.Parent is not EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax variable }
+            || variable.Parent?.Parent is not LocalDeclarationStatementSyntax declaration
+            || DiscoveryOrder.Holds(BuilderChainSyntax.Links(chain).Links)
+        )
+        {
+            return null;
+        }
+
+        var builder = SyntaxFactory.IdentifierName(variable.Identifier.WithoutTrivia());
+        return After(root, declaration, SyntaxFactory.ExpressionStatement(ResilienceCode.AddStandardHandler(builder, readsOnly)));
     }
 
     private static SyntaxNode? After(SyntaxNode root, StatementSyntax statement, StatementSyntax added)

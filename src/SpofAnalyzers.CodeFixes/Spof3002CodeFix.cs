@@ -1,15 +1,15 @@
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// SPOF3002: adds a fallback strategy outside the client's other handlers. It passes the failure on until the user writes a response,
-/// so the diagnostic remains.
+/// Fixes SPOF3002 by adding a fallback strategy outside the client's other handlers. The strategy returns the failure until the
+/// user supplies a response, so the diagnostic remains.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3002CodeFix))]
 public sealed class Spof3002CodeFix() : SpofCodeFix("SPOF3002")
 {
     private const string Title = "Add a fallback to complete";
 
-    /// <summary>Each fallback needs a decision, so they are not added in bulk.</summary>
+    /// <summary>Returns null, because each fallback needs a decision by the user and should not be added in bulk.</summary>
     public override FixAllProvider? GetFixAllProvider() => null;
 
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF3003: puts the standard resilience handler where the one stands that does nothing.</summary>
+/// <summary>Fixes SPOF3003 by replacing an ineffective handler with the standard resilience handler.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3003CodeFix))]
 public sealed class Spof3003CodeFix() : SpofCodeFix("SPOF3003")
 {

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF3004: removes the inner handler; the outer one retries as before.</summary>
+/// <summary>Fixes SPOF3004 by removing the inner resilience handler. The outer handler continues to retry.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3004CodeFix))]
 public sealed class Spof3004CodeFix() : SpofCodeFix("SPOF3004")
 {
@@ -9,7 +9,7 @@ public sealed class Spof3004CodeFix() : SpofCodeFix("SPOF3004")
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
         if (
-            diagnostic.Severity == DiagnosticSeverity.Info // the outer one is not seen
+            diagnostic.Severity == DiagnosticSeverity.Info // The outer handler is not visible to the analyzer.
             || BuilderChainSyntax.CallOf(node)
                 is not { Expression: MemberAccessExpressionSyntax { Expression: var builder } } handler
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
@@ -18,7 +18,7 @@ public sealed class Spof3004CodeFix() : SpofCodeFix("SPOF3004")
             return;
         }
 
-        // What configures the handler goes with it; what goes on as a client builder stays.
+        // Also remove the calls that configure the handler. Calls on the client builder are kept.
         ExpressionSyntax removed = handler;
         while (
             !BuilderChainSyntax.IsBuilder(removed, model, context.CancellationToken)
@@ -34,15 +34,16 @@ public sealed class Spof3004CodeFix() : SpofCodeFix("SPOF3004")
             return;
         }
 
-        var changed =
-            builder is InvocationExpressionSyntax || isBuilder && removed.Parent is MemberAccessExpressionSyntax
-                ? root.ReplaceNode(removed, builder.WithTrailingTrivia(removed.GetTrailingTrivia()))
-            : removed.Parent is ExpressionStatementSyntax { Parent: BlockSyntax or GlobalStatementSyntax } statement
-                ? root.RemoveNode(
-                    statement.Parent is GlobalStatementSyntax global ? global : statement,
-                    SyntaxRemoveOptions.KeepNoTrivia
-                )
-            : null;
+        SyntaxNode? changed = null;
+        if (builder is InvocationExpressionSyntax || (isBuilder && removed.Parent is MemberAccessExpressionSyntax))
+        {
+            changed = root.ReplaceNode(removed, builder.WithTrailingTrivia(removed.GetTrailingTrivia()));
+        }
+        else if (removed.Parent is ExpressionStatementSyntax { Parent: BlockSyntax or GlobalStatementSyntax } statement)
+        {
+            SyntaxNode wholeStatement = statement.Parent is GlobalStatementSyntax global ? global : statement;
+            changed = root.RemoveNode(wholeStatement, SyntaxRemoveOptions.KeepNoTrivia);
+        }
         if (changed is not null)
         {
             Offer(context, diagnostic, Title, () => changed);

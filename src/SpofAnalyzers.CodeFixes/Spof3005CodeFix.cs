@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF3005: adds resilience first, so that each attempt asks discovery again: swaps two statements, or takes one chain apart.</summary>
+/// <summary>
+/// Fixes SPOF3005 by adding resilience before service discovery, so that each attempt resolves the service again. Swaps two
+/// statements or splits a call chain.
+/// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3005CodeFix))]
 public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
 {
@@ -38,17 +41,21 @@ public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
             chain = next;
         }
 
-        return
-            handler.Span.Contains(discovery.Span)
-            && BuilderChainSyntax.Links(handler).Links.Contains(discovery)
-            && !BuilderChainSyntax.IsBuilder(handler, model, cancellationToken)
-            && BuilderChainSyntax.IsDropped(chain, model, cancellationToken)
-            && DiscoveryOrder.Statements(chain, l => l == handler, null, model) is { } statements
-            ? StatementSplit.Replace(root, chain, statements)
-            : null;
+        if (
+            !handler.Span.Contains(discovery.Span)
+            || !BuilderChainSyntax.Links(handler).Links.Contains(discovery)
+            || BuilderChainSyntax.IsBuilder(handler, model, cancellationToken)
+            || !BuilderChainSyntax.IsDropped(chain, model, cancellationToken)
+        )
+        {
+            return null;
+        }
+
+        var statements = DiscoveryOrder.Statements(chain, call => call == handler, null, model);
+        return statements is null ? null : StatementSplit.Replace(root, chain, statements);
     }
 
-    /// <summary>Two statements of one block on the same builder change places.</summary>
+    /// <summary>Swaps two statements that are in the same block and use the same builder. Otherwise, returns null.</summary>
     private static SyntaxNode? Swapped(SyntaxNode root, InvocationExpressionSyntax handler, InvocationExpressionSyntax discovery)
     {
         if (
@@ -67,9 +74,12 @@ public sealed class Spof3005CodeFix() : SpofCodeFix("SPOF3005")
             first.Parent is GlobalStatementSyntax a && second.Parent is GlobalStatementSyntax b
                 ? a.Parent == b.Parent
                 : first.Parent == second.Parent;
-        return areSiblings
-            ? root.ReplaceNodes([first, second], (old, _) => (old == first ? second : first).WithTriviaFrom(old))
-            : null;
+        if (!areSiblings)
+        {
+            return null;
+        }
+
+        return root.ReplaceNodes([first, second], (old, _) => (old == first ? second : first).WithTriviaFrom(old));
     }
 
     private static string? HeadOf(ExpressionStatementSyntax statement) =>

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF3006: gives the client a handler that opens new connections, and so resolves the name again, every two minutes.</summary>
+/// <summary>Fixes SPOF3006 by adding a handler that recycles connections every two minutes, which resolves DNS again.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3006CodeFix))]
 public sealed class Spof3006CodeFix() : SpofCodeFix("SPOF3006")
 {
@@ -11,7 +11,7 @@ public sealed class Spof3006CodeFix() : SpofCodeFix("SPOF3006")
 
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        // A handler that is written out may be one of another kind: its settings are the owner's to carry over.
+        // An existing handler may be of another type, so the user has to migrate its settings.
         if (node is BaseObjectCreationExpressionSyntax { ArgumentList: null or { Arguments.Count: 0 } } creation)
         {
             OfferReplacement(context, diagnostic, Title, root, creation, () => WithHandler(creation));

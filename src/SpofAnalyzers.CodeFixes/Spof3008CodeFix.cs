@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF3008: switches the retries of the standard handler off for methods that change something.</summary>
+/// <summary>Fixes SPOF3008 by disabling the standard handler's retries for unsafe HTTP methods.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3008CodeFix))]
 public sealed class Spof3008CodeFix() : SpofCodeFix("SPOF3008")
 {
@@ -17,17 +17,16 @@ public sealed class Spof3008CodeFix() : SpofCodeFix("SPOF3008")
             return;
         }
 
-        // Options that are given already get one statement more.
-        var changed =
-            arguments.Count == 0
-                ? root.ReplaceNode(
-                    handler,
-                    handler.WithArgumentList(
-                        ResilienceCode.StandardArguments(readsOnly: false).WithTriviaFrom(handler.ArgumentList)
-                    )
-                )
-            : arguments.Count == 1 && arguments[0].Expression is SimpleLambdaExpressionSyntax lambda ? WithStatement(root, lambda)
-            : null;
+        // If the call already has an options lambda, add a statement to it.
+        var changed = arguments switch
+        {
+            [] => root.ReplaceNode(
+                handler,
+                handler.WithArgumentList(ResilienceCode.StandardArguments(readsOnly: false).WithTriviaFrom(handler.ArgumentList))
+            ),
+            [{ Expression: SimpleLambdaExpressionSyntax lambda }] => WithStatement(root, lambda),
+            _ => null,
+        };
         if (changed is not null)
         {
             var final = ResilienceCode.WithImport(changed, model, handler.SpanStart);
@@ -38,17 +37,23 @@ public sealed class Spof3008CodeFix() : SpofCodeFix("SPOF3008")
     private static SyntaxNode? WithStatement(SyntaxNode root, SimpleLambdaExpressionSyntax lambda)
     {
         var added = SyntaxFactory.ParseStatement($"{lambda.Parameter.Identifier.ValueText}.Retry.DisableForUnsafeHttpMethods();");
-        return lambda.ExpressionBody is { } expression
-                ? StatementSplit.Replace(root, expression, [SyntaxFactory.ExpressionStatement(expression.WithoutTrivia()), added])
-            : lambda.Block is { } block
-                ? root.ReplaceNode(
-                    block,
-                    block.AddStatements(
-                        added
-                            .WithTrailingTrivia(StatementSplit.LineEnd(root))
-                            .WithAdditionalAnnotations(Microsoft.CodeAnalysis.Formatting.Formatter.Annotation)
-                    )
-                )
-            : null;
+        if (lambda.ExpressionBody is { } expression)
+        {
+            return StatementSplit.Replace(
+                root,
+                expression,
+                [SyntaxFactory.ExpressionStatement(expression.WithoutTrivia()), added]
+            );
+        }
+
+        if (lambda.Block is not { } block)
+        {
+            return null;
+        }
+
+        var formatted = added
+            .WithTrailingTrivia(StatementSplit.LineEnd(root))
+            .WithAdditionalAnnotations(Microsoft.CodeAnalysis.Formatting.Formatter.Annotation);
+        return root.ReplaceNode(block, block.AddStatements(formatted));
     }
 }

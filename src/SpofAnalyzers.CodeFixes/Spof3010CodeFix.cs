@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF3010: gives the retry a limit of three, with growing pauses and jitter where it has none of its own.</summary>
+/// <summary>
+/// Fixes SPOF3010 by limiting retries to three. Adds exponential backoff and jitter unless a delay is configured.
+/// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof3010CodeFix))]
 public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
 {
@@ -57,19 +59,21 @@ public sealed class Spof3010CodeFix() : SpofCodeFix("SPOF3010")
             return null;
         }
 
-        var given = call.ArgumentList.Arguments;
+        var existingArguments = call.ArgumentList.Arguments;
+        var hasDelayArgument = name.StartsWith("Wait", StringComparison.Ordinal);
+        if (!hasDelayArgument && existingArguments.Count > 0)
+        {
+            return null;
+        }
+
         var count = SyntaxFactory.Argument(
             SyntaxFactory.LiteralExpression(SyntaxKind.NumericLiteralExpression, SyntaxFactory.Literal(3))
         );
-        IEnumerable<ArgumentSyntax> arguments =
-            name.StartsWith("Wait", StringComparison.Ordinal) ? [count, .. given]
-            : given.Count == 0 ? [count, SyntaxFactory.Argument(Code.Expression(Pause))]
-            : [];
-        var list = SyntaxFactory.SeparatedList(arguments);
-        return list.Count == 0
-            ? null
-            : call.WithExpression(access.WithName(SyntaxFactory.IdentifierName(limited)))
-                .WithArgumentList(call.ArgumentList.WithArguments(Spaced(list)));
+        IEnumerable<ArgumentSyntax> arguments = hasDelayArgument
+            ? [count, .. existingArguments]
+            : [count, SyntaxFactory.Argument(Code.Expression(Pause))];
+        return call.WithExpression(access.WithName(SyntaxFactory.IdentifierName(limited)))
+            .WithArgumentList(call.ArgumentList.WithArguments(Spaced(SyntaxFactory.SeparatedList(arguments))));
     }
 
     private static SeparatedSyntaxList<ArgumentSyntax> Spaced(SeparatedSyntaxList<ArgumentSyntax> list) =>

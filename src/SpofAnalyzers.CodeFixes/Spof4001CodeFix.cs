@@ -1,13 +1,12 @@
 using Microsoft.CodeAnalysis.Editing;
 using Microsoft.CodeAnalysis.FindSymbols;
-using Microsoft.CodeAnalysis.Formatting;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>
-/// SPOF4001: moves a private dictionary to the <c>IDistributedCache</c> that the project registers. The fix is offered only if it
-/// keeps the behavior: each use concerns one key, the values are immutable, and only dependency injection creates the class.
+/// Fixes SPOF4001 by moving a private dictionary to the project's <c>IDistributedCache</c>. The fix is offered only if it
+/// preserves behavior: each use accesses one key, the values are immutable, and only dependency injection creates the class.
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof4001CodeFix))]
 public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
@@ -64,7 +63,9 @@ public sealed class Spof4001CodeFix() : SpofCodeFix("SPOF4001")
         });
     }
 
-    /// <summary>Returns true for a private dictionary that starts empty, has no comparer, and whose keys have one text form.</summary>
+    /// <summary>
+    /// Returns true for a private dictionary that starts empty, has no comparer, and has string, integer or GUID keys.
+    /// </summary>
     private static bool IsPlainDictionary(
         IFieldSymbol field,
         VariableDeclaratorSyntax variable,

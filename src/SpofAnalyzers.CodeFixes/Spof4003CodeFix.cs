@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF4003: registers the Redis cache, in the place of the memory one where that is registered by name.</summary>
+/// <summary>
+/// Fixes SPOF4003 by registering the Redis cache. Replaces <c>AddDistributedMemoryCache</c> if the code calls it.
+/// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof4003CodeFix))]
 public sealed class Spof4003CodeFix() : SpofCodeFix("SPOF4003")
 {
@@ -14,7 +16,7 @@ public sealed class Spof4003CodeFix() : SpofCodeFix("SPOF4003")
             : null;
         var isNamed = Name(memory) == "AddDistributedMemoryCache";
         if (
-            diagnostic.Properties.ContainsKey("branch") // That arm is taken where there is no Redis.
+            diagnostic.Properties.ContainsKey("branch") // This branch runs only when Redis is not configured.
             || (isNamed ? memory : Call(node)) is not { Expression: MemberAccessExpressionSyntax access } call
             || await context.Document.GetSemanticModelAsync(context.CancellationToken).ConfigureAwait(false) is not { } model
             || model.Compilation.GetTypeByMetadataName(
@@ -30,7 +32,7 @@ public sealed class Spof4003CodeFix() : SpofCodeFix("SPOF4003")
         var redis = SyntaxFactory.ParseArgumentList($"(options => options.Configuration = {connection})");
         if (Name(call) != "AddDistributedMemoryCache")
         {
-            // MVC registers the memory cache on the way; the other one wins wherever it is registered.
+            // MVC registers the memory cache implicitly. The Redis cache takes precedence regardless of registration order.
             var registered = SyntaxFactory.InvocationExpression(
                 access.WithName(SyntaxFactory.IdentifierName(Method)).WithTrailingTrivia(),
                 redis.WithTrailingTrivia(access.Expression.GetTrailingTrivia())
@@ -41,7 +43,7 @@ public sealed class Spof4003CodeFix() : SpofCodeFix("SPOF4003")
         }
         else if (call.ArgumentList.Arguments.Count == 0)
         {
-            // The limits of a memory cache have no counterpart in the other: with them the choice is the owner's.
+            // Memory cache options have no Redis equivalent, so a call with arguments is left to the user.
             OfferReplacement(context, diagnostic, Title, root, call, () =>
                 call.WithExpression(access.WithName(SyntaxFactory.IdentifierName(Method).WithTriviaFrom(access.Name)))
                     .WithArgumentList(redis.WithTriviaFrom(call.ArgumentList))

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF4005: adds the Redis backplane behind <c>AddSignalR</c>.</summary>
+/// <summary>Fixes SPOF4005 by adding the Redis backplane after <c>AddSignalR</c>.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof4005CodeFix))]
 public sealed class Spof4005CodeFix() : SpofCodeFix("SPOF4005")
 {
@@ -8,7 +8,7 @@ public sealed class Spof4005CodeFix() : SpofCodeFix("SPOF4005")
 
     protected override async Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        // Circuits of Blazor Server gain nothing from a backplane.
+        // Blazor Server circuits do not benefit from a backplane.
         if (
             node is SimpleNameSyntax { Identifier.ValueText: "AddSignalR" }
             && node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } call

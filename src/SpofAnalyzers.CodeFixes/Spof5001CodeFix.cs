@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF5001: maps <c>/health</c> before the application runs, and registers health checks before it is built.</summary>
+/// <summary>
+/// Fixes SPOF5001 by registering health checks before <c>Build</c> and mapping <c>/health</c> before <c>Run</c>.
+/// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof5001CodeFix))]
 public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
 {
@@ -71,7 +73,9 @@ public sealed class Spof5001CodeFix() : SpofCodeFix("SPOF5001")
             _ => null,
         };
 
-    /// <summary>The name of the builder in <c>var app = builder.Build();</c>.</summary>
+    /// <summary>
+    /// Returns the name of the builder in <c>var app = builder.Build();</c>, or null for any other declaration.
+    /// </summary>
     private static string? Builder(LocalDeclarationStatementSyntax declaration, string app)
     {
         var variable = declaration.Declaration.Variables[0];

@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis.Formatting;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF5002: moves the mappings behind the check for development, so that they are made in every environment.</summary>
+/// <summary>Fixes SPOF5002 by moving health check mappings out of the development-only <c>if</c> block.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof5002CodeFix))]
 public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
 {
@@ -13,7 +13,7 @@ public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
 
     protected override Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node)
     {
-        // The diagnostic points at the mapping, and at the condition as the reason.
+        // The diagnostic's location is the mapping, and its first additional location is the condition.
         if (
             diagnostic.AdditionalLocations.FirstOrDefault() is { } reason
             && root.FindNode(reason.SourceSpan).FirstAncestorOrSelf<IfStatementSyntax>()
@@ -59,7 +59,7 @@ public sealed class Spof5002CodeFix() : SpofCodeFix("SPOF5002")
     private static bool IsMapping(InvocationExpressionSyntax call) =>
         call.Expression is MemberAccessExpressionSyntax { Name.Identifier.ValueText: var name } && Mappings.Contains(name);
 
-    /// <summary>A variable that is declared in the block is not there outside of it.</summary>
+    /// <summary>Returns true if the statements use a local or local function that would be out of scope after the move.</summary>
     private static bool UsesLocalOf(BlockSyntax block, StatementSyntax[] moved)
     {
         var locals = block

@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis.Formatting;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>SPOF5003: lets the endpoint run only the checks that are tagged as checks of the process itself.</summary>
+/// <summary>Fixes SPOF5003 by making the liveness endpoint run only the checks that are tagged <c>live</c>.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(Spof5003CodeFix))]
 public sealed class Spof5003CodeFix() : SpofCodeFix("SPOF5003")
 {

@@ -2,13 +2,17 @@ using Microsoft.CodeAnalysis.CodeActions;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Base of the fixes: the rules, found by their IDs, and the node that the diagnostic points at.</summary>
-/// <param name="rules">The IDs of the rules that it fixes.</param>
+/// <summary>
+/// The base class of code fixes for source code. Finds the syntax node of each diagnostic and registers its fixes.
+/// </summary>
+/// <param name="rules">The IDs of the rules that the provider fixes.</param>
 public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
 {
     public sealed override ImmutableArray<string> FixableDiagnosticIds { get; } = ImmutableArray.Create(rules);
 
-    /// <summary>Where many places are fixed at once. Overridden with null by fixes that must not be repeated; a single action without a key is left out.</summary>
+    /// <summary>
+    /// Returns the Fix All provider. Fixes that must not be applied in bulk override this method to return null.
+    /// </summary>
     public override FixAllProvider? GetFixAllProvider() => FixAllPlaces.Instance;
 
     public sealed override async Task RegisterCodeFixesAsync(CodeFixContext context)
@@ -33,19 +37,19 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
         }
     }
 
-    /// <summary>Registers the fixes that can be made at that place; none where the result would not compile.</summary>
-    /// <param name="context">Where to register.</param>
-    /// <param name="diagnostic">What was reported.</param>
-    /// <param name="root">Root of the document.</param>
-    /// <param name="node">The innermost node that the diagnostic covers.</param>
+    /// <summary>Registers the fixes for one diagnostic. Registers none if the result would not compile.</summary>
+    /// <param name="context">The context in which to register the fixes.</param>
+    /// <param name="diagnostic">The diagnostic to fix.</param>
+    /// <param name="root">The syntax root of the document.</param>
+    /// <param name="node">The innermost node at the diagnostic's location.</param>
     protected abstract Task OfferAsync(CodeFixContext context, Diagnostic diagnostic, SyntaxNode root, SyntaxNode node);
 
-    /// <summary>Offers a changed document.</summary>
-    /// <param name="context">Where to register.</param>
-    /// <param name="diagnostic">What it fixes.</param>
-    /// <param name="title">What the lightbulb says; also what it does not solve.</param>
-    /// <param name="changed">Makes the new root, when the fix is chosen.</param>
-    /// <param name="repeatable">False where it is right for one place that its owner looks at, and wrong for many at once.</param>
+    /// <summary>Registers a code action that replaces the syntax root of the document.</summary>
+    /// <param name="context">The context in which to register the action.</param>
+    /// <param name="diagnostic">The diagnostic to fix.</param>
+    /// <param name="title">The title of the action, including anything that the user still has to do.</param>
+    /// <param name="changed">Creates the new root when the action is applied.</param>
+    /// <param name="repeatable">False to exclude the action from Fix All, because the user must review each occurrence.</param>
     protected static void Offer(
         CodeFixContext context,
         Diagnostic diagnostic,
@@ -62,13 +66,13 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
             diagnostic
         );
 
-    /// <summary>Offers to replace one node.</summary>
-    /// <param name="context">Where to register.</param>
-    /// <param name="diagnostic">What it fixes.</param>
-    /// <param name="title">What the lightbulb says; also what it does not solve.</param>
-    /// <param name="root">Root of the document.</param>
-    /// <param name="old">The node.</param>
-    /// <param name="replacement">Makes the new one, when the fix is chosen.</param>
+    /// <summary>Registers a code action that replaces one node.</summary>
+    /// <param name="context">The context in which to register the action.</param>
+    /// <param name="diagnostic">The diagnostic to fix.</param>
+    /// <param name="title">The title of the action, including anything that the user still has to do.</param>
+    /// <param name="root">The syntax root of the document.</param>
+    /// <param name="old">The node to replace.</param>
+    /// <param name="replacement">Creates the new node when the action is applied.</param>
     protected static void OfferReplacement(
         CodeFixContext context,
         Diagnostic diagnostic,

@@ -2,10 +2,12 @@ using Microsoft.CodeAnalysis.Formatting;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Puts several statements where one, or the expression of a lambda, stands.</summary>
+/// <summary>Replaces an expression statement or a lambda's expression body with several statements.</summary>
 internal static class StatementSplit
 {
-    /// <summary>The root with the statements in place of the expression; null where there is no room for statements.</summary>
+    /// <summary>
+    /// Returns the root with the expression replaced by the statements, or null if statements are not allowed there.
+    /// </summary>
     public static SyntaxNode? Replace(SyntaxNode root, ExpressionSyntax expression, IReadOnlyList<StatementSyntax> statements)
     {
         var line = LineEnd(root);
@@ -33,7 +35,7 @@ internal static class StatementSplit
         }
     }
 
-    /// <summary>The line end that the file uses.</summary>
+    /// <summary>Returns the line ending that the file uses, or CRLF if it has only one line.</summary>
     public static SyntaxTrivia LineEnd(SyntaxNode root) =>
         root.DescendantTrivia().FirstOrDefault(t => t.IsKind(SyntaxKind.EndOfLineTrivia)) is { RawKind: not 0 } used
             ? used
@@ -54,9 +56,11 @@ internal static class StatementSplit
         SyntaxTrivia line
     ) =>
         statements.Select(
-            (s, i) =>
-                (i == 0 ? s.WithLeadingTrivia(old.GetLeadingTrivia()) : s.WithoutLeadingTrivia()).WithTrailingTrivia(
-                    i == statements.Count - 1 ? old.GetTrailingTrivia() : SyntaxFactory.TriviaList(line)
-                )
+            (statement, index) =>
+            {
+                var result = index == 0 ? statement.WithLeadingTrivia(old.GetLeadingTrivia()) : statement.WithoutLeadingTrivia();
+                var isLast = index == statements.Count - 1;
+                return result.WithTrailingTrivia(isLast ? old.GetTrailingTrivia() : SyntaxFactory.TriviaList(line));
+            }
         );
 }

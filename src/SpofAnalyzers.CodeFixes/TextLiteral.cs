@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Text literals that a fix changes.</summary>
+/// <summary>Finds and edits string literals that contain connection strings.</summary>
 internal static class TextLiteral
 {
     /// <summary>
-    /// The literal that the first additional location of the diagnostic shows; null when the text stands in another file, is put together of
-    /// pieces, or is a raw literal, whose form is the owner's to keep.
+    /// Returns the string literal at the diagnostic's first additional location. Returns null if the string is in another file,
+    /// is concatenated, or is a raw string literal, whose formatting a fix would not preserve.
     /// </summary>
     public static LiteralExpressionSyntax? LiteralAtDiagnostic(Diagnostic diagnostic, SyntaxNode root) =>
         diagnostic.AdditionalLocations.FirstOrDefault() is { IsInSource: true } location
@@ -16,7 +16,7 @@ internal static class TextLiteral
             ? literal
             : null;
 
-    /// <summary>The literal with another text, written in the same form.</summary>
+    /// <summary>Returns the literal with a new value, keeping its verbatim or regular form.</summary>
     public static LiteralExpressionSyntax With(this LiteralExpressionSyntax literal, string text)
     {
         var token = literal.Token.Text.StartsWith("@", StringComparison.Ordinal)
@@ -25,7 +25,7 @@ internal static class TextLiteral
         return literal.WithToken(token.WithTriviaFrom(literal.Token));
     }
 
-    /// <summary>The pieces between separators that are not quoted.</summary>
+    /// <summary>Splits the text at the separators that are outside quotes.</summary>
     public static IReadOnlyList<string> Pieces(string text, char separator)
     {
         var pieces = new List<string>();
@@ -48,14 +48,14 @@ internal static class TextLiteral
         return pieces;
     }
 
-    /// <summary>The text without the pieces that set an option.</summary>
-    /// <param name="text">Pieces with a separator between them.</param>
-    /// <param name="separator">What stands between two pieces.</param>
-    /// <param name="option">Name of the option; case and spaces do not matter.</param>
+    /// <summary>Returns the connection string without the entries that set an option.</summary>
+    /// <param name="text">The connection string.</param>
+    /// <param name="separator">The character between entries.</param>
+    /// <param name="option">The name of the option. Case and spaces are ignored.</param>
     public static string Without(string text, char separator, string option) =>
         string.Join(separator.ToString(), Pieces(text, separator).Where(p => !Names(p, option)));
 
-    /// <summary>True when the piece sets the option.</summary>
+    /// <summary>Returns true if the entry sets the option.</summary>
     public static bool Names(string piece, string option)
     {
         var equals = piece.IndexOf('=');

@@ -26,7 +26,7 @@ namespace System.Diagnostics.CodeAnalysis
 
 namespace System
 {
-    /// <summary>Lets this netstandard2.0 assembly use list patterns; counted from the end when so marked.</summary>
+    /// <summary>Lets this netstandard2.0 assembly use list patterns.</summary>
     internal readonly struct Index(int value, bool fromEnd = false)
     {
         public int GetOffset(int length) => fromEnd ? length - value : value;

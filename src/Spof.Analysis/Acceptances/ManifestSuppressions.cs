@@ -2,10 +2,10 @@ using Spof.Analysis.Findings;
 
 namespace Spof.Analysis.Acceptances;
 
-/// <summary>Gives the comments and annotations of manifests to the findings about the resources that they stand on.</summary>
+/// <summary>Applies suppression comments and annotations in manifests to the findings about the annotated resources.</summary>
 internal static class ManifestSuppressions
 {
-    /// <summary>The checks that other scanners have for what a rule about the graph says; a check of a resource names its own.</summary>
+    /// <summary>The equivalent checks of other scanners, by graph rule ID. Resource rules list their own equivalents.</summary>
     private static readonly Dictionary<string, string[]> Peers = new(StringComparer.Ordinal)
     {
         ["SPOF7001"] = ["kube-linter:minimum-three-replicas", "kube-score:deployment-replicas"],
@@ -50,27 +50,34 @@ internal static class ManifestSuppressions
 
         Finding Marked(Finding finding)
         {
-            // An outside host is only named in a resource, and is none.
-            Suppression[] near = finding.NodeId.StartsWith("host:", StringComparison.Ordinal)
-                ? []
-                :
-                [
-                    .. declared[(finding.TargetId, finding.NodeId)]
-                        .SelectMany(e => e)
-                        .Append(finding.Place)
-                        .OfType<Evidence>()
-                        .SelectMany(e => inFile[e.At.Path].Where(s => s.Covers(e.At))),
-                ];
-            var peers = (finding.StopsAlone ? ofRedundancy[(finding.TargetId, finding.NodeId)] : [finding])
+            var suppressions = FindSuppressions(finding);
+            var equivalentChecks = (finding.StopsAlone ? ofRedundancy[(finding.TargetId, finding.NodeId)] : [finding])
                 .SelectMany(f => f.Properties.GetValueOrDefault(ResourceFindings.OtherScanners, "").Split(' '))
                 .Concat(Peers.GetValueOrDefault(finding.RuleId, []));
+            var otherScannerSuppression = Array.Find(suppressions, s => s.Stated is null && equivalentChecks.Contains(s.Check));
             return finding with
             {
-                Stated = finding.Stated ?? Array.Find(near, s => s.Check == finding.RuleId)?.Stated,
-                AcceptedElsewhere = Array.Find(near, s => s.Stated is null && peers.Contains(s.Check)) is { } other
-                    ? new(other.Check, other.At)
-                    : null,
+                Stated = finding.Stated ?? Array.Find(suppressions, s => s.Check == finding.RuleId)?.Stated,
+                AcceptedElsewhere = otherScannerSuppression is { } other ? new(other.Check, other.At) : null,
             };
+        }
+
+        Suppression[] FindSuppressions(Finding finding)
+        {
+            // An external host is only mentioned in a resource, so the suppressions of that resource do not apply to it.
+            if (finding.NodeId.StartsWith("host:", StringComparison.Ordinal))
+            {
+                return [];
+            }
+
+            return
+            [
+                .. declared[(finding.TargetId, finding.NodeId)]
+                    .SelectMany(e => e)
+                    .Append(finding.Place)
+                    .OfType<Evidence>()
+                    .SelectMany(e => inFile[e.At.Path].Where(s => s.Covers(e.At))),
+            ];
         }
     }
 }

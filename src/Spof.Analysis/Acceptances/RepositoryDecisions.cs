@@ -3,7 +3,8 @@ using Spof.Analysis.Findings;
 namespace Spof.Analysis.Acceptances;
 
 /// <summary>
-/// What the owners of one repository have decided, in a system of many. It holds for what stops their own entry points: they could not know what stops those of others.
+/// Applies each repository's severities and accepted risks in a merged system. They apply only to outages of that repository's
+/// own entry points, because its owners could not know the effect on other repositories.
 /// </summary>
 internal static class RepositoryDecisions
 {
@@ -50,12 +51,20 @@ internal static class RepositoryDecisions
             today
         );
 
-        Finding WithStatedLevel(Finding finding) =>
-            ownership.At(finding.Place?.At) is var (repository, _)
-            && rules.TryGetValue(repository, out var stated)
-            && !stated.IsEmpty
-            && finding.Stops.All(id => entryPoints[id] == repository)
-                ? StatedLevels.Apply(finding, stated)
-                : finding;
+        Finding WithStatedLevel(Finding finding)
+        {
+            if (ownership.At(finding.Place?.At) is not var (repository, _))
+            {
+                return finding;
+            }
+
+            if (!rules.TryGetValue(repository, out var severities) || severities.IsEmpty)
+            {
+                return finding;
+            }
+
+            var affectsOnlyOwnEntryPoints = finding.Stops.All(id => entryPoints[id] == repository);
+            return affectsOnlyOwnEntryPoints ? StatedLevels.Apply(finding, severities) : finding;
+        }
     }
 }

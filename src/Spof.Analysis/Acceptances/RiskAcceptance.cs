@@ -2,13 +2,16 @@ using Spof.Text;
 
 namespace Spof.Analysis.Acceptances;
 
-/// <summary>Marks findings whose risk someone took. They stay in the result; an acceptance that ended brings its finding back.</summary>
+/// <summary>Marks the findings whose risk was accepted. They stay in the result and reopen when the acceptance expires.</summary>
 internal static class RiskAcceptance
 {
-    /// <summary>Days after the end in which a finding is a warning at most, so that no build breaks on an arbitrary morning.</summary>
+    /// <summary>
+    /// The number of days after expiry during which a finding is at most a warning, so that a build does not break without
+    /// notice.
+    /// </summary>
     private const int GraceDays = 14;
 
-    /// <summary>Where findings of the code alone are filed.</summary>
+    /// <summary>The key used in place of a target ID for code findings that belong to no target.</summary>
     private const string CodeAlone = "";
 
     public static Assessment Apply(Assessment assessment, AcceptedRisks risks, DateOnly today)
@@ -60,7 +63,11 @@ internal static class RiskAcceptance
         };
     }
 
-    /// <returns>How many findings the entry is about, the entry points that it leaves out, and another entry about the same finding.</returns>
+    /// <summary>Applies one risk entry to the findings that it matches.</summary>
+    /// <returns>
+    /// The number of matching findings, the affected entry points that the entry does not cover, and an earlier entry that
+    /// matches the same finding.
+    /// </returns>
     private static (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) Accept(
         Assessment assessment,
         Finding[] findings,
@@ -117,47 +124,67 @@ internal static class RiskAcceptance
         ImmutableArray<string> MeantIn(string target)
         {
             var ids = meant.GetOrAdd(target, _ => NodeNames.Find(nodes[target], entry.Node!));
-            return ids.Length <= 1
-                ? ids
-                : throw new SettingsException(
+            if (ids.Length > 1)
+            {
+                throw new SettingsException(
                     entry.At,
                     $"'node' {entry.Node} matches several components{(target.Length > 0 ? " of " + target : "")}: {string.Join(", ", ids)}"
                 );
+            }
+
+            return ids;
         }
     }
 
-    private static Remark? Note(RiskEntry entry, (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) accepted) =>
-        accepted.Found == 0
-            ? new Remark(
+    private static Remark? Note(RiskEntry entry, (int Found, ImmutableArray<string> LeftOut, RiskEntry? Other) accepted)
+    {
+        if (accepted.Found == 0)
+        {
+            return new Remark(
                 entry.At,
                 $"the acceptance of {entry.Subject} is stale: there is no such finding; remove the entry",
                 IsError: false
             )
             {
                 IsStale = true,
-            }
-        : accepted.LeftOut.Length > 0
-            ? new Remark(
+            };
+        }
+
+        if (accepted.LeftOut.Length > 0)
+        {
+            return new Remark(
                 entry.At,
                 $"the acceptance of {entry.Subject} does not cover {string.Join(", ", accepted.LeftOut.Distinct())}; the finding stays open",
                 IsError: false
-            )
-        : accepted.Other is { } other
-            ? new Remark(
+            );
+        }
+
+        if (accepted.Other is { } other)
+        {
+            return new Remark(
                 entry.At,
                 $"the acceptance of {entry.Subject} repeats that of {other.Subject} ({other.At}); the later expiry date applies",
                 IsError: false
-            )
-        : null;
+            );
+        }
 
-    /// <summary>Only a comparison has such findings, so a plain scan cannot tell that the entry is stale.</summary>
+        return null;
+    }
+
+    /// <summary>
+    /// Returns true if the entry accepts a finding that only a baseline comparison reports. A plain scan cannot tell whether
+    /// such an entry is stale.
+    /// </summary>
     private static bool IsAboutChange(RiskEntry entry) => entry.Rule is { } rule && ChangeRules.Contains(rule.ToUpperInvariant());
 
     private static bool IsAbout(Finding finding, RiskEntry entry) =>
         (entry.Finding is null || finding.Fingerprint.StartsWith(entry.Finding, StringComparison.OrdinalIgnoreCase))
         && (entry.Rule is null || finding.RuleId.Equals(entry.Rule, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>What a node may be called in each target; pairs and findings of the code are about nodes that are no components.</summary>
+    /// <summary>
+    /// Returns the nodes that an entry can refer to in each target. This includes the nodes of double failures and code findings,
+    /// which are not components.
+    /// </summary>
     private static Dictionary<string, NamedNode[]> NodesByTarget(Assessment assessment)
     {
         var targets = assessment.System.Targets.ToDictionary(t => t.Id, StringComparer.Ordinal);
@@ -174,7 +201,7 @@ internal static class RiskAcceptance
             );
     }
 
-    /// <summary>Names of the entry points that the finding stops and the entry does not speak of.</summary>
+    /// <summary>Returns the names of the entry points that the finding takes down and that the entry does not cover.</summary>
     private static IEnumerable<string> StopsBeyond(SystemModel system, Finding finding, RiskEntry entry)
     {
         var entryPoints = system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)?.EntryPoints ?? [];
@@ -189,12 +216,13 @@ internal static class RiskAcceptance
     private static Finding With(Finding finding, RiskEntry entry, DateOnly today)
     {
         var late = today.DayNumber - entry.Until.DayNumber;
-        var state =
-            late <= 0 ? AcceptanceState.Accepted
-            : late <= GraceDays ? AcceptanceState.Grace
-            : AcceptanceState.Expired;
-        var isLowered = state == AcceptanceState.Grace && finding.Level > FindingLevel.Warning;
-        return finding with
+        var state = late switch
+        {
+            <= 0 => AcceptanceState.Accepted,
+            <= GraceDays => AcceptanceState.Grace,
+            _ => AcceptanceState.Expired,
+        };
+        var accepted = finding with
         {
             Acceptance = new Acceptance(state, entry.Owner, entry.Reason, entry.Until, entry.Ticket, entry.At)
             {
@@ -204,8 +232,16 @@ internal static class RiskAcceptance
                 state == AcceptanceState.Accepted
                     ? finding.Message
                     : Findings.Messages.Limit($"{finding.Message} Its acceptance expired on {entry.Until:yyyy-MM-dd}."),
-            Level = isLowered ? FindingLevel.Warning : finding.Level,
-            LevelReason = isLowered ? $"not an error for {GraceDays} days after its acceptance expired" : finding.LevelReason,
         };
+        if (state == AcceptanceState.Grace && finding.Level > FindingLevel.Warning)
+        {
+            return accepted with
+            {
+                Level = FindingLevel.Warning,
+                LevelReason = $"not an error for {GraceDays} days after its acceptance expired",
+            };
+        }
+
+        return accepted;
     }
 }

@@ -2,59 +2,68 @@ using System.Globalization;
 
 namespace Spof.Analysis.Acceptances;
 
-/// <summary>One entry of <c>.spof/risks.yml</c>: which finding, and who takes the risk until when.</summary>
+/// <summary>An entry of <c>.spof/risks.yml</c>. It identifies a finding, the owner of the risk and an expiry date.</summary>
 public sealed record RiskEntry
 {
-    /// <summary>8 or more digits of a fingerprint; null when rule and node say which.</summary>
+    /// <summary>The first 8 or more digits of the finding's fingerprint, or null when the rule and node identify it.</summary>
     public string? Finding { get; init; }
 
     public string? Rule { get; init; }
 
-    /// <summary>Id, alias, name or unique tail of the node.</summary>
+    /// <summary>The ID, alias, name or unique suffix of the node.</summary>
     public string? Node { get; init; }
 
-    /// <summary>Names or ids of the entry points that may stop; empty for all.</summary>
+    /// <summary>The names or IDs of the entry points whose outage is accepted. Empty means all.</summary>
     public ImmutableArray<string> EntryPoints { get; init; } = [];
 
     public required string Owner { get; init; }
 
     public required string Reason { get; init; }
 
-    /// <summary>Last day on which it holds.</summary>
+    /// <summary>The last day on which the acceptance is valid.</summary>
     public required DateOnly Until { get; init; }
 
     public string? Ticket { get; init; }
 
     public required SourcePosition At { get; init; }
 
-    /// <summary>Longest time that a risk may be accepted for.</summary>
+    /// <summary>The maximum number of days for which a risk can be accepted.</summary>
     private const int MaxDays = 365;
 
-    /// <summary>Which finding, in words.</summary>
+    /// <summary>A description of the accepted finding, for use in messages.</summary>
     public string Subject => Finding ?? $"{Rule} of '{Node}'";
 
-    /// <summary>The last day of an acceptance.</summary>
-    /// <exception cref="SettingsException">It is no date, or too far away.</exception>
-    public static DateOnly LastDay(string text, SourcePosition at, DateOnly today) =>
-        !DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var until)
-            ? throw new SettingsException(at, $"'until' is not a date; write it as 2027-03-31")
-        : until.DayNumber - today.DayNumber > MaxDays
-            ? throw new SettingsException(at, $"'until' is more than {MaxDays} days away")
-        : until;
+    /// <summary>Parses and validates the expiry date of an acceptance.</summary>
+    /// <exception cref="SettingsException">The text is not a date, or the date is too far in the future.</exception>
+    public static DateOnly LastDay(string text, SourcePosition at, DateOnly today)
+    {
+        if (!DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var until))
+        {
+            throw new SettingsException(at, $"'until' is not a date; write it as 2027-03-31");
+        }
+
+        if (until.DayNumber - today.DayNumber > MaxDays)
+        {
+            throw new SettingsException(at, $"'until' is more than {MaxDays} days away");
+        }
+
+        return until;
+    }
 }
 
-/// <param name="Entries">Valid entries in the order of the file.</param>
-/// <param name="Remarks">Entries that are void, each with the field that is wrong.</param>
+/// <summary>The contents of <c>.spof/risks.yml</c>.</summary>
+/// <param name="Entries">The valid entries, in file order.</param>
+/// <param name="Remarks">One remark for each invalid entry, naming the invalid field.</param>
 public sealed record AcceptedRisks(ImmutableArray<RiskEntry> Entries, ImmutableArray<Remark> Remarks)
 {
     public static AcceptedRisks None { get; } = new([], []);
 
-    /// <summary>True when nothing is accepted, wherever it is written.</summary>
+    /// <summary>True when all acceptances are ignored, including those in code and manifests.</summary>
     public bool IsIgnored { get; init; }
 
-    /// <summary>True where only a part of the system is judged, so that an entry without a finding need not be stale.</summary>
+    /// <summary>True when only part of the system is analyzed, so an entry without a finding is not necessarily stale.</summary>
     public bool IsAskedInPart { get; init; }
 
-    /// <summary>An entry that accepts nothing because of this.</summary>
+    /// <summary>Creates the remark for an entry that is invalid because of <paramref name="problem"/>.</summary>
     public static Remark Void(SettingsException problem) => new(problem.At, "the acceptance is invalid: " + problem.Problem);
 }

@@ -1,9 +1,12 @@
 namespace Spof.Analysis.Acceptances;
 
-/// <summary>Judges an <c>[AcceptSpof]</c> of the code, or a comment of a manifest, by the rules of <c>.spof/risks.yml</c>: owner, reason and a last day.</summary>
+/// <summary>
+/// Validates an <c>[AcceptSpof]</c> attribute or a manifest comment by the rules of <c>.spof/risks.yml</c>, which require an
+/// owner, a reason and an expiry date.
+/// </summary>
 internal static class StatedRisk
 {
-    /// <exception cref="SettingsException">A field is missing or wrong.</exception>
+    /// <exception cref="SettingsException">A field is missing or invalid.</exception>
     public static RiskEntry RiskOfStated(StatedAcceptance stated, Finding finding, DateOnly today) =>
         new()
         {

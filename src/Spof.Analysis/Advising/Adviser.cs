@@ -3,10 +3,10 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Advising;
 
-/// <summary>Tries out what could be changed in one target, and says what each change cures, wins, costs and leaves.</summary>
+/// <summary>Evaluates the candidate fixes for one target: their effect, their cost and the risks that remain.</summary>
 internal sealed class Adviser
 {
-    /// <summary>How many single points of failure get advice: those of the highest rank.</summary>
+    /// <summary>The maximum number of single points of failure that get advice. Those with the highest rank are chosen.</summary>
     private const int MostNodes = 25;
 
     private readonly DeploymentTarget _target;
@@ -15,14 +15,14 @@ internal sealed class Adviser
     private readonly SideEffectCheck _sideEffects;
     private readonly Dictionary<string, Fix> _fixes;
 
-    /// <summary>By node, what the findings say that its loss stops.</summary>
+    /// <summary>The fixable findings, by node ID.</summary>
     private readonly ILookup<string, Finding> _losses;
 
     /// <param name="index">The target.</param>
     /// <param name="projects">All projects.</param>
     /// <param name="findings">All findings, the most urgent first.</param>
-    /// <param name="prices">What changes cost.</param>
-    /// <param name="cancellation">Ends the work early.</param>
+    /// <param name="prices">The prices of changes.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
     public Adviser(
         TargetIndex index,
         IEnumerable<CodeProject> projects,
@@ -49,42 +49,50 @@ internal sealed class Adviser
         _today = new Lazy<Trial>(() => Trial.Today(index, cancellation));
     }
 
-    /// <summary>Single points of failure for which no change is tried out, because others are more urgent.</summary>
+    /// <summary>The number of single points of failure that get no advice because others are more urgent.</summary>
     public int NodesLeftOut { get; }
 
-    /// <summary>Names of single points of failure for which nothing is advised, because nothing but an address speaks for their need.</summary>
+    /// <summary>
+    /// The names of the single points of failure that get no advice because a configured address is the only evidence that
+    /// anything depends on them.
+    /// </summary>
     public ImmutableArray<string> NotShownToBeNeeded { get; }
 
-    /// <summary>True for a finding about a certain single point of failure, which a change may remove.</summary>
+    /// <summary>Returns true if the finding reports a certain single point of failure that a fix may remove.</summary>
     public static bool IsCurable(Finding finding) =>
         finding.Verdict == Verdict.Certain
         && (finding.Class is not null || finding.RuleId == "SPOF7010")
         && finding.Nodes.IsEmpty;
 
     /// <summary>
-    /// Returns every change that resolves a finding and raises no new error or warning. Changes that resolve an error or warning come first, in
-    /// the order of the findings; the rest follow by their benefit for their cost.
+    /// Returns every fix that resolves a finding and raises no new error or warning. Fixes that resolve an error or warning come
+    /// first, in the order of the findings. The rest are ordered by benefit per cost.
     /// </summary>
-    /// <param name="tried">All that was tried out on the same target before, by whatever prices; null to try it now.</param>
-    public ImmutableArray<Advice> All(IEnumerable<Advice>? tried = null) =>
+    /// <param name="tried">
+    /// Advice already computed for this target, possibly with other prices, or null to compute it now.
+    /// </param>
+    public ImmutableArray<Advice> All(IEnumerable<Advice>? tried = null)
+    {
+        var advice = tried is null
+            ? _fixes.Values.Select(TryOut).OfType<Advice>()
+            : tried.Where(a => _fixes.ContainsKey(a.Id)).Select(WithPrice);
+        return
         [
-            .. (
-                tried is null
-                    ? _fixes.Values.Select(TryOut).OfType<Advice>()
-                    : tried.Where(a => _fixes.ContainsKey(a.Id)).Select(WithPrice)
-            )
+            .. advice
                 .OrderByDescending(GetRankOfResolvedFinding)
                 .ThenByDescending(a => a.Effect.WorthForCost)
                 .ThenBy(a => a.Effect.Cost)
                 .ThenByDescending(a => a.Effect.Removes.Length)
                 .ThenBy(a => a.Id, StringComparer.Ordinal),
         ];
+    }
 
-    /// <summary>
-    /// The changes to make with a budget: again and again the one that, on top of those chosen, is worth most for its price; then the same without
-    /// looking at prices, and the better one of both. Neither alone keeps within a known share of the best choice; both together do, as long as no change
-    /// needs another one (J. Leskovec and others, Cost-effective outbreak detection in networks, KDD 2007).
-    /// </summary>
+    /// <summary>Chooses the fixes to make within a budget.</summary>
+    /// <remarks>
+    /// Runs two greedy selections, one by added benefit per cost and one by added benefit alone, and returns the better plan.
+    /// Neither has an approximation guarantee alone, but the better of the two does, provided that no fix depends on another
+    /// (J. Leskovec et al., Cost-effective outbreak detection in networks, KDD 2007).
+    /// </remarks>
     public AdvicePlan Plan(double budget, IReadOnlyCollection<Advice> advice)
     {
         var (byPrice, byWorth) = (Choose(budget, advice, cost => Math.Max(cost, 0.01)), Choose(budget, advice, _ => 1));
@@ -131,7 +139,9 @@ internal sealed class Adviser
         };
     }
 
-    /// <summary>Applies a fix to the model; returns null when it does not resolve its finding, or raises a new one.</summary>
+    /// <summary>
+    /// Applies a fix to the model. Returns null when the fix does not resolve its finding, or raises a new one.
+    /// </summary>
     private Advice? TryOut(Fix fix)
     {
         var changed = fix.Apply(_target);

@@ -1,11 +1,11 @@
 namespace Spof.Analysis.Advising;
 
-/// <summary>A change that a person could make, and the same change of the model.</summary>
-/// <param name="Kind">Its kind.</param>
-/// <param name="NodeId">What it changes.</param>
-/// <param name="NodeName">Name of that.</param>
-/// <param name="Remedy">What to do, and its caveats.</param>
-/// <param name="Apply">The target with the change made.</param>
+/// <summary>A recommended change to a deployment, together with a function that makes the same change to the model.</summary>
+/// <param name="Kind">The kind of fix.</param>
+/// <param name="NodeId">The ID of the component or domain to change.</param>
+/// <param name="NodeName">The name of the component or domain to change.</param>
+/// <param name="Remedy">The instructions and their caveats.</param>
+/// <param name="Apply">Returns a target with the change applied.</param>
 internal sealed record Fix(
     FixKind Kind,
     string NodeId,
@@ -14,10 +14,14 @@ internal sealed record Fix(
     Func<DeploymentTarget, DeploymentTarget> Apply
 )
 {
-    /// <summary>The kind in kebab case and the name of the node; the catalogue takes the id of the node where names are not unique.</summary>
+    /// <summary>
+    /// The kind in kebab case, followed by the node name. The catalog uses the node ID when the name is ambiguous.
+    /// </summary>
     public string Id { get; init; } = IdOf(Kind, NodeName);
 
-    /// <summary>Ids of the components whose state must leave their process first. The model does not show this work.</summary>
+    /// <summary>
+    /// The IDs of the components whose in-process state must be moved out first. The model does not reflect this step.
+    /// </summary>
     public ImmutableArray<string> StateMoves { get; init; } = [];
 
     public static string IdOf(FixKind kind, string node) =>

@@ -3,7 +3,9 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Advising;
 
-/// <summary>The fixes that a component or failure domain allows. <see cref="Adviser"/> decides which of them to recommend.</summary>
+/// <summary>
+/// Lists the possible fixes for a component or failure domain. <see cref="Adviser"/> decides which to recommend.
+/// </summary>
 internal sealed class FixCatalogue
 {
     private readonly DeploymentTarget _target;
@@ -15,7 +17,7 @@ internal sealed class FixCatalogue
     private readonly ClusterMembers _members;
 
     /// <param name="index">The target.</param>
-    /// <param name="projects">All projects, for the state that their code keeps.</param>
+    /// <param name="projects">All projects, used to find the state that their code keeps in process.</param>
     public FixCatalogue(TargetIndex index, IEnumerable<CodeProject> projects)
     {
         _index = index;
@@ -48,7 +50,8 @@ internal sealed class FixCatalogue
         return fixes.Select(fix => _ambiguous.Contains(fix.NodeName) ? fix with { Id = Fix.IdOf(fix.Kind, fix.NodeId) } : fix);
     }
 
-    /// <exception cref="ArgumentException">No component or domain of the target allows such a fix.</exception>
+    /// <summary>Returns the fix with the given ID.</summary>
+    /// <exception cref="ArgumentException">The target has no such fix.</exception>
     public Fix Find(string id) =>
         NamedNode.AllInTarget(_target).SelectMany(n => For(n.Id)).FirstOrDefault(f => f.Id == id)
         ?? throw new ArgumentException($"There is no fix '{id}' in target '{_target.Id}'.", nameof(id));
@@ -107,17 +110,18 @@ internal sealed class FixCatalogue
             yield return Create(FixKind.Fallback, component, remedy, target => ModelChanges.GoOnWithout(target, id));
         }
 
-        foreach (
-            var fix in component.Instances.Min > 1
-                ? GetFixesForSeveralInstances(component)
-                : [CreateSecondInstanceFix(component, kind)]
-        )
+        var instanceFixes =
+            component.Instances.Min > 1 ? GetFixesForSeveralInstances(component) : [CreateSecondInstanceFix(component, kind)];
+        foreach (var fix in instanceFixes)
         {
             yield return fix;
         }
     }
 
-    /// <summary>One change fixes all backends of a proxy. A backup that is never used is not in the graph, and counts as a second instance.</summary>
+    /// <summary>
+    /// Creates the fix for a misconfigured setting. One change fixes all backends of a proxy. A backup server that is never
+    /// used is not in the graph, so it is modeled as a second instance.
+    /// </summary>
     private Fix CreateSettingFix(Component component, Dependency dependency, Weakness cause)
     {
         var hasBackup = cause.Kind == WeaknessKind.NoFailover && dependency.Targets.Length == 1;
@@ -190,7 +194,9 @@ internal sealed class FixCatalogue
             : CreateRedundancyFix(FixKind.Replica, component, remedy, target => ModelChanges.RunAtLeast(2, target, id));
     }
 
-    /// <summary>Creates a fix that adds instances. The model also gets the further steps that <see cref="RedundancyFixes"/> describes.</summary>
+    /// <summary>
+    /// Creates a fix that adds instances and applies the follow-up steps that <see cref="RedundancyFixes"/> describes.
+    /// </summary>
     private Fix CreateRedundancyFix(
         FixKind kind,
         Component component,

@@ -2,26 +2,41 @@ using Spof.Analysis.Findings;
 
 namespace Spof.Analysis.Advising;
 
-/// <summary>Fixes as changes of a deployment target. Each gives a target in which only the named nodes differ.</summary>
+/// <summary>
+/// Applies fixes to the model of a deployment target. Each method returns a copy in which only the given nodes differ.
+/// </summary>
 internal static class ModelChanges
 {
-    /// <summary>A proxy takes any of its backends; what only a probe or a missing copy made needed is needed no more.</summary>
-    public static DeploymentTarget ChangeSetting(DeploymentTarget target, string id) =>
-        target with
+    /// <summary>
+    /// Corrects the setting that makes a component a hard dependency. A proxy then needs only one of its backends, and a
+    /// dependency caused only by a probe or a missing copy becomes soft.
+    /// </summary>
+    public static DeploymentTarget ChangeSetting(DeploymentTarget target, string id)
+    {
+        return target with { Dependencies = [.. target.Dependencies.Select(RemoveWeakness)] };
+
+        Dependency RemoveWeakness(Dependency dependency)
         {
-            Dependencies =
-            [
-                .. target.Dependencies.Select(d =>
-                    d.Weakness is not { IsCause: true } cause || !d.Targets.Contains(id) ? d
-                    : cause.Kind == WeaknessKind.NoFailover ? d with { Needed = 1 }
-                    : d with { Strength = Strength.Soft }
-                ),
-            ],
-        };
+            if (dependency.Weakness is not { IsCause: true } cause || !dependency.Targets.Contains(id))
+            {
+                return dependency;
+            }
+
+            return cause.Kind == WeaknessKind.NoFailover
+                ? dependency with
+                {
+                    Needed = 1,
+                }
+                : dependency with
+                {
+                    Strength = Strength.Soft,
+                };
+        }
+    }
 
     private const string Further = "another";
 
-    /// <summary>At least so many instances, the further ones on hosts of their own.</summary>
+    /// <summary>Scales a component to at least the given number of instances. Added instances run on separate hosts.</summary>
     public static DeploymentTarget RunAtLeast(int instances, DeploymentTarget target, string id) =>
         ChangeComponent(target, id, c =>
             WithInstances(target, c, Math.Max(instances, c.Instances.Min ?? 1)) with
@@ -30,10 +45,10 @@ internal static class ModelChanges
             }
         );
 
-    /// <summary>A primary and one standby that takes over by itself.</summary>
+    /// <summary>Turns a component into a primary and one standby with automatic failover.</summary>
     public static DeploymentTarget AddStandby(DeploymentTarget target, string id) =>
         ChangeComponent(target, id, c => WithInstances(target, c, 2) with {
-                // What a third party runs is lost as a whole; a store with a standby is not.
+                // A third party fails as a whole, so a store with a standby must not keep that kind.
                 Kind = c.StoreBehind
                     ?? c.Kind, Required = Count.Exactly(1), Replication = ReplicationStyle.PrimaryReplica, Failover = Failover.Automatic });
 
@@ -51,14 +66,14 @@ internal static class ModelChanges
     public static DeploymentTarget FailOverByItself(DeploymentTarget target, string id) =>
         ChangeComponent(target, id, c => c with { Failover = Failover.Automatic });
 
-    /// <summary>Whoever needs this node alone goes on without it.</summary>
+    /// <summary>Makes every dependency that has this component as its only target soft.</summary>
     public static DeploymentTarget GoOnWithout(DeploymentTarget target, string id) =>
         target with
         {
             Dependencies = [.. target.Dependencies.Select(d => Needs(target, d, id) ? d with { Strength = Strength.Soft } : d)],
         };
 
-    /// <summary>Startup no longer requires the node. Requests and background work still do.</summary>
+    /// <summary>Removes the startup dependencies on a component. Requests and background work still require it.</summary>
     public static DeploymentTarget StartWithout(DeploymentTarget target, string id) =>
         target with
         {
@@ -95,7 +110,7 @@ internal static class ModelChanges
                 Phase = dependency.Phase & ~Phase.Startup,
             };
 
-    /// <summary>Whoever needs this member alone asks the whole cluster.</summary>
+    /// <summary>Redirects every dependency on a single cluster member to the whole cluster.</summary>
     public static DeploymentTarget NameWholeCluster(DeploymentTarget target, string member, string cluster) =>
         target with
         {
@@ -107,7 +122,7 @@ internal static class ModelChanges
             ],
         };
 
-    /// <summary>A second provider that is asked when the first one is away.</summary>
+    /// <summary>Adds a second provider that callers use when the first is unavailable.</summary>
     public static DeploymentTarget AddProvider(DeploymentTarget target, string id)
     {
         var first = target.Components.First(c => c.Id == id);
@@ -122,7 +137,10 @@ internal static class ModelChanges
         };
     }
 
-    /// <summary>Runs what lies in one domain in several: two, or three for a quorum. What has one instance must have more first.</summary>
+    /// <summary>
+    /// Spreads components across two domains of the given kind, or three for a quorum. A single-instance component must be scaled
+    /// out first.
+    /// </summary>
     public static DeploymentTarget Spread(DeploymentTarget target, DomainKind kind, IReadOnlySet<string> components) =>
         target with
         {
@@ -169,7 +187,9 @@ internal static class ModelChanges
         return ReplacePlacement(component, placement);
     }
 
-    /// <summary>Also removes a narrower placement in a named domain, which would keep the instances where they are.</summary>
+    /// <summary>
+    /// Replaces the placement of the same kind. Also removes narrower placements in named domains, which would pin the instances.
+    /// </summary>
     private static Component ReplacePlacement(Component component, Placement placement) =>
         component with
         {
@@ -195,29 +215,30 @@ internal static class ModelChanges
         };
 
     /// <summary>
-    /// Further instances run on hosts of their own, in the named zone and region that hold the others. A Compose project has one host for all of them.
+    /// Returns the component with the given number of instances. Added instances run on separate hosts in the same named zone
+    /// and region as the existing ones. In a Compose project, all instances share one host.
     /// </summary>
-    private static Component WithInstances(DeploymentTarget target, Component component, int instances) =>
-        component with
+    private static Component WithInstances(DeploymentTarget target, Component component, int instances)
+    {
+        return component with
         {
             Instances = Count.Exactly(instances),
-            Placements =
-            [
-                .. component.Placements.Select(p =>
-                    p.Shares.IsEmpty || (p.Kind == DomainKind.Host && target.RunsAs != TargetKind.Compose)
-                        ? new Placement { Kind = p.Kind, Together = Count.Exactly(1) }
-                        : p with
-                        {
-                            Shares =
-                            [
-                                p.Shares[0] with
-                                {
-                                    Instances = p.Shares[0].Instances + instances - (component.Instances.Min ?? 1),
-                                },
-                                .. p.Shares.Skip(1),
-                            ],
-                        }
-                ),
-            ],
+            Placements = [.. component.Placements.Select(PlaceAddedInstances)],
         };
+
+        Placement PlaceAddedInstances(Placement placement)
+        {
+            if (placement.Shares.IsEmpty || (placement.Kind == DomainKind.Host && target.RunsAs != TargetKind.Compose))
+            {
+                return new Placement { Kind = placement.Kind, Together = Count.Exactly(1) };
+            }
+
+            var firstShare = placement.Shares[0];
+            var addedInstances = instances - (component.Instances.Min ?? 1);
+            return placement with
+            {
+                Shares = [firstShare with { Instances = firstShare.Instances + addedInstances }, .. placement.Shares.Skip(1)],
+            };
+        }
+    }
 }

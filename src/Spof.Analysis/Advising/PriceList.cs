@@ -1,29 +1,31 @@
 namespace Spof.Analysis.Advising;
 
-/// <summary>What changes cost. Without a price file the unit is relative: one more instance of a service is 1.</summary>
+/// <summary>The prices of changes. Without a price file, prices are relative: one more instance of a service costs 1.</summary>
 public sealed record PriceList
 {
     public static PriceList Default { get; } = new();
 
-    /// <summary>Unit in words, such as "EUR a month".</summary>
+    /// <summary>The unit of the prices, such as "EUR a month".</summary>
     public string Unit { get; init; } = "units (one more instance of a service is 1)";
 
-    /// <summary>One more instance of something that holds no state.</summary>
+    /// <summary>The price of one more instance of a stateless component.</summary>
     public double Instance { get; init; } = 1;
 
-    /// <summary>One more copy of a store, with its disk.</summary>
+    /// <summary>The price of one more replica of a data store, including its disk.</summary>
     public double Store { get; init; } = 3;
 
-    /// <summary>A contract with one more provider.</summary>
+    /// <summary>The price of a contract with one more provider.</summary>
     public double Provider { get; init; } = 3;
 
-    /// <summary>A change of code or settings that runs nothing more.</summary>
+    /// <summary>The price of a code or configuration change that adds no instances.</summary>
     public double Change { get; init; } = 1;
 
-    /// <summary>One more instance of a component, by its name or id, where it is known.</summary>
+    /// <summary>The price of one more instance of specific components, by component name or ID.</summary>
     public IReadOnlyDictionary<string, double> Nodes { get; init; } = new Dictionary<string, double>();
 
-    /// <summary>Price of turning one target into the other: what runs in addition, else the work of the change itself.</summary>
+    /// <summary>
+    /// Returns the price of the added instances and providers, plus the price of a change if anything else differs.
+    /// </summary>
     internal double Between(DeploymentTarget today, DeploymentTarget changed)
     {
         var before = today.Components.ToDictionary(c => c.Id, StringComparer.Ordinal);
@@ -46,8 +48,13 @@ public sealed record PriceList
         return running + (isChange ? Change : 0);
     }
 
-    private double PriceOf(Component component) =>
-        Nodes.TryGetValue(component.Name, out var price) || Nodes.TryGetValue(component.Id, out price) ? price
-        : component.Kind.IsStore() ? Store
-        : Instance;
+    private double PriceOf(Component component)
+    {
+        if (Nodes.TryGetValue(component.Name, out var price) || Nodes.TryGetValue(component.Id, out price))
+        {
+            return price;
+        }
+
+        return component.Kind.IsStore() ? Store : Instance;
+    }
 }

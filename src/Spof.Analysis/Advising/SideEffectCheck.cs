@@ -10,7 +10,7 @@ internal sealed class SideEffectCheck(DeploymentTarget today, ProcessState state
 
     private ILookup<(string RuleId, string NodeId), FindingLevel>? _levels;
 
-    /// <summary>Returns true when the change raises an error or warning that the target does not have today.</summary>
+    /// <summary>Returns true when the changed target has an error or warning that the original target does not have.</summary>
     public bool RaisesNewFinding(DeploymentTarget changed, Fix fix)
     {
         _levels ??= Analyze(today).ToLookup(f => (f.RuleId, f.NodeId), f => f.Level);
@@ -19,7 +19,9 @@ internal sealed class SideEffectCheck(DeploymentTarget today, ProcessState state
             .Any(f => !_levels[(f.RuleId, f.NodeId)].Any(level => level >= f.Level));
     }
 
-    /// <summary>The advice moves this state as its first step, but the model of the code still has it.</summary>
+    /// <summary>
+    /// Returns true for a finding about state that the fix moves out of the process. The code model still has that state.
+    /// </summary>
     private static bool IsAboutMovedState(Finding finding, Fix fix) =>
         finding.Properties.ContainsKey(StateFindings.Held) && fix.StateMoves.Contains(finding.NodeId);
 

@@ -3,10 +3,10 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Advising;
 
-/// <summary>A target as it is or would be: its weak points and its availability.</summary>
+/// <summary>The single points of failure, double failures and availability of a target, before or after a fix.</summary>
 internal sealed class Trial
 {
-    /// <summary>A tenth of a minute a year; less is rounding.</summary>
+    /// <summary>The smallest reduction in downtime that is reported. Anything less is treated as a rounding error.</summary>
     private const double LeastMinutes = 0.1;
 
     private readonly DeploymentTarget _target;
@@ -31,11 +31,11 @@ internal sealed class Trial
         return new(index.Target, search, estimates, search.Today, estimates.Today);
     }
 
-    /// <summary>The same target with a change. What the change cannot touch is taken over from today.</summary>
+    /// <summary>Evaluates a changed version of the target, reusing the baseline results that the change cannot affect.</summary>
     public Trial With(DeploymentTarget changed) =>
         new(changed, _search, _estimates, _search.After(changed), _estimates.After(changed));
 
-    /// <summary>What a change did that made this target of the other one.</summary>
+    /// <summary>Returns the effect of the change that turned the baseline target into this one.</summary>
     public ChangeEffect Since(Trial today)
     {
         var names = NamedNode
@@ -76,7 +76,10 @@ internal sealed class Trial
             select gain,
         ];
 
-    /// <summary>Each service counts once, with the entry point that gains most. A gateway's routes count as the services behind them.</summary>
+    /// <summary>
+    /// Returns the saved downtime, weighted by tier. Each service counts once, using the entry point that gains most. The
+    /// routes of a gateway count as the services behind them.
+    /// </summary>
     private double GetWorth(IEnumerable<AvailabilityGain> gains)
     {
         var services = _services ??= new ServiceMap(_target);

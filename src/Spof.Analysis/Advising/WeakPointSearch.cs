@@ -3,7 +3,10 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Advising;
 
-/// <summary>The weak points of a target, and of the same target with a change: then only what the change can touch is solved anew.</summary>
+/// <summary>
+/// Finds the single points of failure and double failures of a target. For a changed target, it solves only the part that the
+/// change can affect.
+/// </summary>
 internal sealed class WeakPointSearch
 {
     private readonly NeedIndex _needs;

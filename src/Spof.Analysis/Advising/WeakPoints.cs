@@ -2,13 +2,15 @@ using Spof.Analysis.CutSets;
 
 namespace Spof.Analysis.Advising;
 
-/// <summary>What certainly stops entry points alone, or as one of two: the cut sets without their explanations.</summary>
+/// <summary>The certain single points of failure and double failures of a target, as cut sets without explanations.</summary>
 internal sealed class WeakPoints
 {
-    /// <summary>Ids of components and domains whose loss stops an entry point.</summary>
+    /// <summary>The IDs of the components and domains whose failure takes down an entry point.</summary>
     public HashSet<string> Singles { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Ids of what together stops an entry point, in their order; twice the same for two instances of one component.</summary>
+    /// <summary>
+    /// The sorted ID pairs whose joint failure takes down an entry point. Two instances of one component have the same ID twice.
+    /// </summary>
     public HashSet<(string First, string Second)> Pairs { get; } = [];
 
     public void AddCuts(CutFamily family, Func<int, FailureEvent> eventOf)

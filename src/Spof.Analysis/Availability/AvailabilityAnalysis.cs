@@ -3,15 +3,15 @@ using Spof.Analysis.SystemTrees;
 
 namespace Spof.Analysis.Availability;
 
-/// <summary>How available the entry points of a target are, exactly, with parts that several share counted once.</summary>
+/// <summary>Computes the availability of a target's entry points from fault trees, so shared dependencies count once.</summary>
 internal sealed class AvailabilityAnalysis
 {
     private const int MostNodes = 1 << 16;
     private const int LeastNodes = 1 << 14;
 
     /// <summary>
-    /// Events and gates in the trees of all entry points together, for one mode: about ten seconds. Only systems in which most things need thousands of
-    /// others get there.
+    /// The maximum total number of events and gates in the fault trees of all entry points, for one mode. Solving that many takes
+    /// about ten seconds. Only systems in which most components depend on thousands of others reach this limit.
     /// </summary>
     private const int MostTreeNodes = 2_000_000;
 
@@ -20,7 +20,7 @@ internal sealed class AvailabilityAnalysis
     private readonly EventFigures _figures;
     private readonly CancellationToken _cancellation;
 
-    /// <summary>By entry point: reading and writing, and both readings of what is unknown, often ask the same.</summary>
+    /// <summary>The solved trees of each entry point. Different modes and assumptions often produce the same tree.</summary>
     private readonly List<SolvedEntryPoint>[] _solved;
     private readonly UsedFigures _used;
     private int _nodeLimit = MostNodes;
@@ -35,9 +35,10 @@ internal sealed class AvailabilityAnalysis
         _solved = [.. index.Target.EntryPoints.Select(_ => new List<SolvedEntryPoint>())];
     }
 
-    /// <param name="index">The target; what the user states about its components takes part.</param>
-    /// <param name="figures">What stands in where nothing is stated.</param>
-    /// <param name="cancellation">Ends the work early.</param>
+    /// <summary>Estimates the read and write availability of every entry point.</summary>
+    /// <param name="index">The target, including any availability that the user configured for its components.</param>
+    /// <param name="figures">The defaults for components without a configured availability.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
     public static AvailabilityAssessment Estimate(
         TargetIndex index,
         AvailabilityFigures figures,
@@ -62,8 +63,8 @@ internal sealed class AvailabilityAnalysis
     }
 
     /// <summary>
-    /// The estimates alone, without ranges and shares: for whoever compares many changed systems. Entry points that have no estimate are left
-    /// out.
+    /// Solves the fault tree of each entry point without computing ranges or downtime shares, for callers that compare many
+    /// changed targets. Entry points that have no estimate are omitted.
     /// </summary>
     public static Dictionary<(string EntryPointId, Mode Mode), SolvedEntryPoint> EstimatesOf(
         TargetIndex index,
@@ -97,7 +98,7 @@ internal sealed class AvailabilityAnalysis
             }
             catch (SystemTreeException)
             {
-                // Without a fault tree there is no estimate; the assessment says why.
+                // Without a fault tree there is no estimate. The full assessment reports the reason.
             }
         }
 
@@ -117,7 +118,7 @@ internal sealed class AvailabilityAnalysis
                 ? new SystemFigures(FunctionGraphBuilder.Build(_index, mode, Reading.Favourable, withUnknown: true), _figures)
                 : favourable;
 
-            // Entry points of one component have one answer.
+            // Entry points of the same component share one estimate.
             var known = new Dictionary<(int, int, int), EntryPointAvailability>();
             var answers = new EntryPointAvailability[entryPoints.Length];
             foreach (var e in MostCriticalFirst())
@@ -146,7 +147,7 @@ internal sealed class AvailabilityAnalysis
                 answers[e] = answer with { EntryPointId = entryPoints[e].Id };
                 if (_index.WritesAsItReads)
                 {
-                    // No other mode will ask for the trees.
+                    // No other mode needs these trees.
                     _solved[e].Clear();
                 }
             }
@@ -167,7 +168,7 @@ internal sealed class AvailabilityAnalysis
         }
     }
 
-    /// <summary>Positions of the entry points, in the order in which they are answered while there is room.</summary>
+    /// <summary>Resets the tree node budget and returns the entry point indexes, most critical first.</summary>
     private IEnumerable<int> MostCriticalFirst()
     {
         _room = MostTreeNodes;
@@ -182,8 +183,9 @@ internal sealed class AvailabilityAnalysis
         SolvedEntryPoint unfavourable
     )
     {
-        // Where all instances are needed, a domain that fails more often takes them together: one loss instead of several. So an end of the
-        // figures is not always an end of the range.
+        // When all instances are required, a less reliable domain takes them down together, which is one outage instead of
+        // several. The extreme input figures therefore do not always give the extreme results, so the range is widened to
+        // include the estimate.
         var percent = Percent(expected.Unavailability(f => f.Expected).Upper);
         var estimate = new EntryPointAvailability
         {
@@ -209,8 +211,8 @@ internal sealed class AvailabilityAnalysis
     }
 
     /// <summary>
-    /// Returns the name of a deployed component in the tree whose replica count is unknown; null when there is none. The figure for a
-    /// service as a whole suits an external or managed one, but could be better than that of the single instance that may run.
+    /// Returns the name of a deployed component in the tree whose replica count is unknown, or null if there is none. The default
+    /// figure for a whole service suits external and managed services, but is too optimistic if only one instance runs.
     /// </summary>
     private string? FindUnknownReplicaCount(SolvedEntryPoint tree) =>
         tree
@@ -229,7 +231,7 @@ internal sealed class AvailabilityAnalysis
             )
             ?.Name;
 
-    // A billionth of a percent is a third of a millisecond a year; further digits differ between machines.
+    // A billionth of a percent is a third of a millisecond per year. Further digits differ between machines.
     public static double Percent(double unavailability) => Math.Round(100 * (1 - unavailability), 9);
 
     private SolvedEntryPoint Solve(SystemFigures system, int e)
@@ -251,7 +253,7 @@ internal sealed class AvailabilityAnalysis
             _solved[e].Add(last);
             if (last.WhyBounds is not null)
             {
-                // Where one entry point is beyond reach, the others mostly are as well.
+                // If one entry point exceeds the node limit, the others usually do too, so give up on them sooner.
                 _nodeLimit = Math.Max(LeastNodes, _nodeLimit / 2);
             }
 

@@ -4,14 +4,14 @@ using Spof.Text;
 
 namespace Spof.Analysis.Availability;
 
-/// <summary>One row of <c>availability-defaults.json</c>: the availability of something, and who says so.</summary>
-/// <param name="What">What it is the availability of.</param>
-/// <param name="Figure">The same as share of time that it is not.</param>
-/// <param name="Percent">Availability in percent.</param>
-/// <param name="LowestPercent">Lower end of its range.</param>
-/// <param name="HighestPercent">Upper end of its range.</param>
-/// <param name="Grade">How much it can be relied on.</param>
-/// <param name="Source">Where it comes from.</param>
+/// <summary>A default availability from <c>availability-defaults.json</c>, with its source.</summary>
+/// <param name="What">A description of the subject that the availability applies to.</param>
+/// <param name="Figure">The same value as the fraction of time that the subject is unavailable.</param>
+/// <param name="Percent">The availability in percent.</param>
+/// <param name="LowestPercent">The lower bound of the availability.</param>
+/// <param name="HighestPercent">The upper bound of the availability.</param>
+/// <param name="Grade">The reliability of the source.</param>
+/// <param name="Source">The source of the value.</param>
 internal sealed record DefaultFigure(
     string What,
     Figure Figure,
@@ -22,10 +22,10 @@ internal sealed record DefaultFigure(
     string Source
 )
 {
-    /// <summary>The same as reports list it, without nodes.</summary>
+    /// <summary>The value in the form that reports list, without node IDs.</summary>
     public AvailabilityFigure Told { get; } = new(What, Percent, LowestPercent, HighestPercent, Grade, Source, []);
 
-    /// <summary>What independent outages leave.</summary>
+    /// <summary>Computes the availability that results from independent causes of outage.</summary>
     public static DefaultFigure FromOutages(string what, params Outage[] outages)
     {
         var figure = outages.Select(o => o.Unavailability).Aggregate(Figure.Any);
@@ -43,7 +43,7 @@ internal sealed record DefaultFigure(
     }
 }
 
-/// <summary>The figures that stand in where the user states none.</summary>
+/// <summary>Provides the default availabilities that apply when the user configures none.</summary>
 internal sealed class AvailabilityFigures
 {
     private static readonly Lazy<AvailabilityFigures> Shipped = new(ReadShipped);
@@ -52,8 +52,8 @@ internal sealed class AvailabilityFigures
     private readonly List<(string Host, DefaultFigure Figure)> _byHost = [];
 
     /// <param name="json">
-    /// An array of rows; the member "for" is a host pattern with '*', or a general word such as "zone". A row holds an availability in percent, or the
-    /// parts of one: how often something happens in a year, or for how many seconds it lasts.
+    /// An array of rows. The "for" property is a host pattern with '*', or a category such as "zone". A row contains an
+    /// availability in percent, a number of failures per year, or a recovery time in seconds.
     /// </param>
     private AvailabilityFigures(JsonValue json)
     {
@@ -118,23 +118,23 @@ internal sealed class AvailabilityFigures
         }
     }
 
-    /// <summary>What the product ships.</summary>
+    /// <summary>The defaults embedded in this assembly.</summary>
     public static AvailabilityFigures Default => Shipped.Value;
 
-    /// <summary>One instance, by what its platform does when its process ends and when its host is lost.</summary>
+    /// <summary>Returns the default for one instance, given how its platform recovers from process and host failures.</summary>
     public InstanceFigure Instance(SelfRepair repair, Relocation relocation) => _instances[(repair, relocation)];
 
-    /// <summary>For a service that runs somewhere else, and nobody knows on how many machines.</summary>
+    /// <summary>The default for an external service whose number of instances is unknown.</summary>
     public DefaultFigure Service => _general["service"];
 
     public DefaultFigure ThirdParty => _general["third-party"];
 
-    /// <summary>Of the standby, at the moment that it is needed.</summary>
+    /// <summary>The default probability that a standby is available when a failover needs it.</summary>
     public DefaultFigure Takeover => _general["takeover"];
 
     public DefaultFigure DomainFigure(DomainKind kind) => _general[kind.ToString().ToLowerInvariant()];
 
-    /// <summary>The first row whose pattern fits; null for a host that no row knows.</summary>
+    /// <summary>Returns the first default whose pattern matches the host name, or null if none matches.</summary>
     public DefaultFigure? OfHost(string host) =>
         _byHost.Find(row => FileSystemName.MatchesSimpleExpression(row.Host, host, ignoreCase: false)).Figure;
 

@@ -1,11 +1,11 @@
 namespace Spof.Analysis.Availability;
 
-/// <summary>How many of n independent things with the same probability happen.</summary>
+/// <summary>Computes probabilities of the binomial distribution.</summary>
 internal static class Binomial
 {
     private const double Negligible = 1e-17;
 
-    /// <summary>Exactly k of n.</summary>
+    /// <summary>Returns the probability that exactly k of n independent events, each with probability q, occur.</summary>
     public static double Exactly(int k, int n, double q)
     {
         if (k < 0 || k > n)
@@ -15,10 +15,11 @@ internal static class Binomial
 
         if (q is <= 0 or >= 1)
         {
-            return k == (q <= 0 ? 0 : n) ? 1 : 0;
+            var certainCount = q <= 0 ? 0 : n;
+            return k == certainCount ? 1 : 0;
         }
 
-        // By logarithms, because the factors of a large n leave the range of a double.
+        // Use logarithms, because for a large n the factors exceed the range of a double.
         var log = (k * Math.Log(q)) + ((n - k) * double.LogP1(-q));
         for (var i = 1; i <= Math.Min(k, n - k); i++)
         {
@@ -28,7 +29,10 @@ internal static class Binomial
         return Math.Exp(log);
     }
 
-    /// <summary>At least k of n. The smaller side is added up, so that a small probability keeps its digits.</summary>
+    /// <summary>
+    /// Returns the probability that at least k of n independent events, each with probability q, occur. The smaller tail is
+    /// summed to preserve the precision of small probabilities.
+    /// </summary>
     public static double AtLeast(int k, int n, double q)
     {
         if (k <= 0)

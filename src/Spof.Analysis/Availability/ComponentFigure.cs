@@ -1,11 +1,13 @@
 namespace Spof.Analysis.Availability;
 
-/// <summary>The figure that holds for a component.</summary>
-/// <param name="Unavailability">As those who call it see it, with the host, zone and region that it runs in.</param>
-/// <param name="IsOfOneInstance">False when it already holds the redundancy of the component.</param>
-/// <param name="IsItsOwn">True when it is about this component and not about any like it; a general default gives way to it.</param>
-/// <param name="Told">The figure as reports list it, without nodes.</param>
-/// <param name="Parts">What it is made of, so that its host can be told apart; null for a figure that somebody states as a whole.</param>
+/// <summary>The configured or default availability that applies to a component.</summary>
+/// <param name="Unavailability">The unavailability that callers see, including host, zone and region failures.</param>
+/// <param name="IsOfOneInstance">True for a per-instance value; false when it already accounts for redundancy.</param>
+/// <param name="IsItsOwn">
+/// True when the value is specific to this component, so it takes precedence over general defaults.
+/// </param>
+/// <param name="Told">The value in the form that reports list, without node IDs.</param>
+/// <param name="Parts">The separate process and host contributions, or null when only a total is known.</param>
 internal sealed record ComponentFigure(
     Figure Unavailability,
     bool IsOfOneInstance,

@@ -4,8 +4,8 @@ using Spof.Analysis.SystemTrees;
 namespace Spof.Analysis.Availability;
 
 /// <summary>
-/// The probability of each event of a system's fault tree. The figure of a component holds all that its callers see, also what its host,
-/// zone and region do to it. These are events of their own, which others share; so their part is taken off, and nothing counts twice.
+/// Computes the probability of each event in a system's fault tree. The unavailability of a component includes failures of its
+/// host, zone and region. Those are separate, shared events, so their contribution is subtracted to avoid counting it twice.
 /// </summary>
 internal sealed class EventFigures
 {
@@ -22,7 +22,7 @@ internal sealed class EventFigures
         _domains = new Figure[index.Domains.Count];
         for (var d = 0; d < _domains.Length; d++)
         {
-            // Nobody tells how often a whole provider is away; what stops with one is told all the same.
+            // There is no data on outages of a whole provider. Their effect is still reported, with probability zero.
             _domains[d] =
                 index.Domains.KindOf(d) == DomainKind.Provider
                     ? Figure.Zero
@@ -30,8 +30,9 @@ internal sealed class EventFigures
         }
     }
 
+    /// <summary>Returns the probability of an event.</summary>
     /// <param name="e">The event.</param>
-    /// <param name="unnamed">Kinds of domains that no input names and that stop the component of the event as well.</param>
+    /// <param name="unnamed">The kinds of unnamed domains whose failure also takes down the event's component.</param>
     public Figure FigureOfEvent(SystemEvent e, IReadOnlyCollection<DomainKind> unnamed)
     {
         if (e.Kind == SystemEventKind.Domain)
@@ -51,12 +52,17 @@ internal sealed class EventFigures
         };
     }
 
-    /// <summary>A component fails as a whole or instance by instance, as its figure is given; false for the events of the other way.</summary>
+    /// <summary>
+    /// Returns true if the event belongs in the tree. A component fails either as a whole or per instance, depending on how its
+    /// availability is specified, and the events of the other form do not apply.
+    /// </summary>
     public bool IsToldApart(SystemEvent e) =>
         e.Kind is SystemEventKind.Domain or SystemEventKind.UnnamedDomain
         || _components[e.Place].IsOfOneInstance != (e.Kind == SystemEventKind.Whole);
 
-    /// <summary>The figure behind the probability of an event, as reports list it.</summary>
+    /// <summary>
+    /// Returns the availability figure on which an event's probability is based, in the form that reports list.
+    /// </summary>
     public AvailabilityFigure ToldOf(SystemEvent e) =>
         e.Kind switch
         {
@@ -67,12 +73,12 @@ internal sealed class EventFigures
 
     public static DomainKind KindOf(FailureClass failureClass) => CutSets.EventTable.KindOf(failureClass);
 
-    /// <summary>What is left of an instance's figure when its domains are told apart.</summary>
+    /// <summary>Returns the unavailability of one instance, excluding the failures of its domains.</summary>
     private Figure Own(int component, IReadOnlyCollection<DomainKind> unnamed)
     {
         if (_components[component].Parts is { } parts)
         {
-            // Made of failures of processes and hosts, it holds nothing of zones and regions.
+            // This value consists of process and host failures only, so there is no zone or region contribution to subtract.
             return unnamed.Contains(DomainKind.Host) || _index.Shares[component].Layouts(DomainKind.Host).Length > 0
                 ? parts.Process
                 : parts.Whole.Figure;
@@ -81,7 +87,8 @@ internal sealed class EventFigures
         var own = _components[component].Unavailability;
         foreach (var layout in _index.Shares[component].AsDeclared)
         {
-            // Instances in different domains count as one kind, so the best domain decides how much is surely told apart.
+            // Instances in different domains share one probability, so subtract only the contribution of the most reliable
+            // domain.
             var around = layout.Domains.Select(AllAround).MinBy(f => f.Expected);
             own = Figure.Combine(own, around, Without);
         }
@@ -91,7 +98,7 @@ internal sealed class EventFigures
         static double Without(double all, double part) => part >= 1 ? 0 : Math.Max(0, (all - part) / (1 - part));
     }
 
-    /// <summary>The domain or one around it is lost.</summary>
+    /// <summary>Returns the probability that a domain, or any domain that contains it, is down.</summary>
     private Figure AllAround(int domain)
     {
         var lost = Figure.Zero;
@@ -106,19 +113,24 @@ internal sealed class EventFigures
         return lost;
     }
 
-    /// <summary>The loss of a host that holds nothing but instances of one component lasts until they run elsewhere.</summary>
+    /// <summary>
+    /// Returns the unavailability of an unnamed domain. For a host that runs only this component, the outage lasts until the
+    /// instances are rescheduled.
+    /// </summary>
     private Figure OfUnnamed(DomainKind kind, int component) =>
         kind == DomainKind.Host && _components[component].Parts is { } parts
             ? parts.Host
             : NoWorseThan(_defaults.DomainFigure(kind).Figure, component);
 
-    /// <summary>A domain is at least as available as one instance in it is said to be.</summary>
+    /// <summary>
+    /// Caps the unavailability of a domain, which must be at least as available as any instance that runs in it.
+    /// </summary>
     private Figure NoWorseThan(Figure domain, int component) =>
         _components[component] is { IsItsOwn: true, IsOfOneInstance: true } stated
             ? Figure.Combine(domain, stated.Unavailability, Math.Min)
             : domain;
 
-    /// <summary>A takeover fails, or takes a part of the time in which the primary is away.</summary>
+    /// <summary>Returns the probability that a failover fails, or is still in progress, while the primary is down.</summary>
     private Figure NoTakeover(int component)
     {
         const double SecondsInMinute = 60;

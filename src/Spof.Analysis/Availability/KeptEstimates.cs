@@ -2,11 +2,11 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Availability;
 
-/// <summary>
-/// The estimated availability of each entry point of a target, kept for changed targets. A component that shares no named domain fails by
-/// itself independently of all else. So a second instance or a standby of it is another probability of the event that it is lost, and the
-/// fault trees of the entry points stay as they are. After any other change they are built and solved anew.
-/// </summary>
+/// <summary>Caches the availability estimates of a target's entry points, for reuse when the target changes.</summary>
+/// <remarks>
+/// A component that is in no named domain fails independently of all others. Adding an instance or a standby to it changes only
+/// the probability of its failure event, so the fault trees are reused. Any other change rebuilds and solves them again.
+/// </remarks>
 internal sealed class KeptEstimates
 {
     private readonly DeploymentTarget _target;
@@ -23,10 +23,10 @@ internal sealed class KeptEstimates
         Today = Percent(_solved);
     }
 
-    /// <summary>In percent; entry points that have no estimate are left out.</summary>
+    /// <summary>The availability of the unchanged target in percent. Entry points that have no estimate are omitted.</summary>
     public Dictionary<(string EntryPointId, Mode Mode), double> Today { get; }
 
-    /// <summary>True when all figures behind today's estimate are the user's.</summary>
+    /// <summary>Returns true if the baseline estimate uses only availabilities that the user configured.</summary>
     public bool IsStated((string EntryPointId, Mode Mode) key) => _solved[key].IsStated;
 
     public Dictionary<(string EntryPointId, Mode Mode), double> After(DeploymentTarget changed)
@@ -46,7 +46,8 @@ internal sealed class KeptEstimates
         solved.ToDictionary(s => s.Key, s => AvailabilityAnalysis.Percent(s.Value.Unavailability(f => f.Expected).Upper));
 
     /// <summary>
-    /// By mode and component, how probable it is now that the component fails by itself. Null when more than that has changed.
+    /// Returns the new failure probability of each changed component, by mode and component ID. Returns null when the change
+    /// affects more than these probabilities.
     /// </summary>
     private Dictionary<Mode, Dictionary<string, double>>? ChangedLosses(DeploymentTarget changed)
     {
@@ -73,7 +74,7 @@ internal sealed class KeptEstimates
             var (was, becomes) = (Alone(before), Alone(after));
             foreach (var mode in Modes.Serving)
             {
-                // What was too good to be seen is no part of the trees, and must stay so.
+                // Negligible events were left out of the trees, so the new probability must not exceed the old one.
                 var loss = becomes[mode].Unavailability(f => f.Expected).Upper;
                 if (
                     !was[mode].HasOneEvent
@@ -95,10 +96,10 @@ internal sealed class KeptEstimates
         component.Placements.All(p => p.Shares.IsEmpty)
         && Modes.Serving.All(m => !Redundancy.OfComponent(component, Reading.Favourable, m).HasPrimary);
 
-    /// <summary>The component as a target of its own, which needs nothing.</summary>
+    /// <summary>Solves the fault tree of a component as a target of its own, without dependencies.</summary>
     private Dictionary<Mode, SolvedEntryPoint> Alone(Component component)
     {
-        // Its own entry points stay: they say whether it is a job.
+        // Keep the component's own entry points, because they determine whether it is a job.
         var asked = new EntryPoint
         {
             Id = component.Id,

@@ -2,24 +2,26 @@ using System.Globalization;
 
 namespace Spof.Analysis.Availability;
 
-/// <summary>A row of <c>availability-defaults.json</c> that is no availability: how often something happens in a year, or for how many seconds it lasts.</summary>
-/// <param name="What">The failure, as a clause, or the recovery, as a noun phrase.</param>
-/// <param name="Expected">The number.</param>
-/// <param name="Lowest">Lower end of its range.</param>
-/// <param name="Highest">Upper end of its range.</param>
-/// <param name="Grade">How much it can be relied on.</param>
-/// <param name="Source">Where it comes from.</param>
+/// <summary>A failure rate per year, or a recovery time in seconds, from <c>availability-defaults.json</c>.</summary>
+/// <param name="What">A description of the failure as a clause, or of the recovery as a noun phrase.</param>
+/// <param name="Expected">The expected value.</param>
+/// <param name="Lowest">The lower bound.</param>
+/// <param name="Highest">The upper bound.</param>
+/// <param name="Grade">The reliability of the source.</param>
+/// <param name="Source">The source of the value.</param>
 internal sealed record Measure(string What, double Expected, double Lowest, double Highest, FigureGrade Grade, string Source);
 
-/// <summary>What one cause takes from an instance: how often it strikes × the time until the instance is back.</summary>
-/// <param name="Cause">How often.</param>
-/// <param name="End">How long.</param>
-/// <param name="Unavailability">The product as a share of time.</param>
+/// <summary>The downtime of an instance from one cause: the failure rate multiplied by the recovery time.</summary>
+/// <param name="Cause">The number of failures per year.</param>
+/// <param name="End">The recovery time in seconds.</param>
+/// <param name="Unavailability">The resulting fraction of time that the instance is down.</param>
 internal sealed record Outage(Measure Cause, Measure End, Figure Unavailability)
 {
     public FigureGrade Grade => Cause.Grade > End.Grade ? Cause.Grade : End.Grade;
 
-    /// <summary>Such as "a host fails 0.56 times a year (…), and rescheduling to another host takes 380 s (…)".</summary>
+    /// <summary>
+    /// A citation such as "a host fails 0.56 times a year (…), and rescheduling to another host takes 380 s (…)".
+    /// </summary>
     public string Source =>
         string.Create(
             CultureInfo.InvariantCulture,
@@ -27,10 +29,10 @@ internal sealed record Outage(Measure Cause, Measure End, Figure Unavailability)
         );
 }
 
-/// <summary>One instance: down when its process is, or its host.</summary>
-/// <param name="Process">While its host is up.</param>
-/// <param name="Host">Until it runs again after the loss of its host.</param>
-/// <param name="Whole">Both.</param>
+/// <summary>The unavailability of one instance, which is down when its process or its host is down.</summary>
+/// <param name="Process">The unavailability caused by process failures while the host is up.</param>
+/// <param name="Host">The unavailability caused by host failures, until the instance runs again.</param>
+/// <param name="Whole">The combination of both.</param>
 internal sealed record InstanceFigure(Figure Process, Figure Host, DefaultFigure Whole)
 {
     public static InstanceFigure FromOutages(Outage process, Outage host) =>
@@ -46,8 +48,8 @@ internal sealed record InstanceFigure(Figure Process, Figure Host, DefaultFigure
 }
 
 /// <summary>
-/// What takes an instance away, and what its platform does about it. Where that is not known, the estimate reads it favourably, and the lower end
-/// of the range does not.
+/// Computes the downtime of an instance from the way its platform recovers. When that is unknown, the estimate assumes
+/// automatic recovery and the pessimistic bound assumes manual repair.
 /// </summary>
 internal sealed class Outages(IReadOnlyDictionary<string, Measure> measures)
 {

@@ -2,11 +2,12 @@ using Spof.Analysis.FaultTrees;
 
 namespace Spof.Analysis.Availability;
 
-/// <summary>
-/// Bounds of the probability of a top event, for trees that no diagram holds. The upper one rests on association: J. Esary, F. Proschan
-/// and D. Walkup, <em>Association of random variables, with applications</em>, Annals of Mathematical Statistics 38 (1967). The lower one
-/// is the probability that one of the single events that bring the top down happens, which is exact for these.
-/// </summary>
+/// <summary>Computes bounds on the top event probability of a fault tree that is too large for a BDD.</summary>
+/// <remarks>
+/// The upper bound relies on association: J. Esary, F. Proschan and D. Walkup, <em>Association of random variables, with
+/// applications</em>, Annals of Mathematical Statistics 38 (1967). The lower bound is the exact probability that any
+/// single-event cut set occurs.
+/// </remarks>
 internal sealed class ProbabilityBounds(FaultTree tree)
 {
     private readonly int[] _singles =
@@ -18,7 +19,7 @@ internal sealed class ProbabilityBounds(FaultTree tree)
             ?? [],
     ];
 
-    /// <param name="events">Probability of each event.</param>
+    /// <param name="events">The probability of each basic event.</param>
     public (double Lower, double Upper) AnyOfEvents(double[] events) =>
         (1 - _singles.Aggregate(1.0, (up, e) => up * (1 - events[e])), Upper(events));
 
@@ -31,7 +32,7 @@ internal sealed class ProbabilityBounds(FaultTree tree)
             var gate = tree.Gates[g];
             double[] children = [.. gate.Children.Select(c => upper[c]).Order()];
 
-            // Of any n - k + 1 children at least one has failed when k have; so of the least probable ones.
+            // If k of n children have failed, any n - k + 1 of them include a failed one. Use the least probable children.
             var least = children.Length - gate.Threshold + 1;
             upper[events.Length + g] = gate.IsAlways ? 1 : 1 - children.Take(least).Aggregate(1.0, (all, q) => all * (1 - q));
         }

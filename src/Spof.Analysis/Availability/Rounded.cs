@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Spof.Analysis.Availability;
 
-/// <summary>Numbers for a report: six digits, because further ones differ between machines and say nothing.</summary>
+/// <summary>Rounds reported numbers to six significant digits. Further digits differ between machines.</summary>
 internal static class Rounded
 {
     public static double RoundToShown(double value) =>

@@ -2,18 +2,22 @@ using Spof.Analysis.SystemTrees;
 
 namespace Spof.Analysis.Availability;
 
-/// <summary>The probability of losing so many of a component's independent instances, as an event that is independent of the other rungs.</summary>
+/// <summary>
+/// Computes the probability that a given number of a component's independent instances fail. Each such threshold is modeled as
+/// an event that is independent of the component's other thresholds.
+/// </summary>
 internal static class RungProbability
 {
-    /// <param name="rung">How many of how many, and the rung before.</param>
-    /// <param name="q">Probability that one instance is lost.</param>
-    /// <returns>What the rung adds to the one before: that either happens is as probable as the rung by itself.</returns>
+    /// <param name="rung">The number of failed instances and the pool size, for this threshold and the previous one.</param>
+    /// <param name="q">The probability that one instance is down.</param>
+    /// <returns>The probability that, combined with the previous threshold's event, gives the total for this threshold.</returns>
     public static double ProbabilityOfRung(Rung rung, double q)
     {
         var before = rung.LostBefore == 0 ? 0 : Reached(rung.LostBefore, rung.PoolBefore);
         return before >= 1 ? 0 : Math.Max(0, (Reached(rung.Lost, rung.Pool) - before) / (1 - before));
 
-        // After the loss of the primary one loss less is enough. That adds the case of exactly as many, given that more are not lost anyway.
+        // After the primary fails, one failure fewer is enough. This adds the case of exactly that many failures, given that no
+        // more have occurred.
         double Reached(int lost, int pool)
         {
             if (!rung.WithPrimary)

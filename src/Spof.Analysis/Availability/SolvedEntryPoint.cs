@@ -4,7 +4,7 @@ using Spof.Analysis.SystemTrees;
 
 namespace Spof.Analysis.Availability;
 
-/// <summary>The fault tree of an entry point with the figures of its events, solved once for all questions about probabilities.</summary>
+/// <summary>The fault tree of an entry point and its event probabilities, solved once for all probability queries.</summary>
 internal sealed class SolvedEntryPoint
 {
     private readonly EntryPointTree _tree;
@@ -13,11 +13,11 @@ internal sealed class SolvedEntryPoint
     private readonly ProbabilityBounds? _bounds;
     private ImmutableArray<AvailabilityShare>? _shares;
 
-    /// <param name="tree">What brings the entry point down.</param>
-    /// <param name="figures">In the order of its events.</param>
-    /// <param name="isStated">True when all of them are the user's.</param>
-    /// <param name="nodeLimit">Nodes that a diagram may have; beyond, there are only bounds.</param>
-    /// <param name="cancellation">Ends the work early.</param>
+    /// <param name="tree">The fault tree of the entry point.</param>
+    /// <param name="figures">The probability of each event, in the order of the tree's events.</param>
+    /// <param name="isStated">True when the user configured all of the probabilities.</param>
+    /// <param name="nodeLimit">The maximum number of BDD nodes. If it is exceeded, only bounds are computed.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
     public SolvedEntryPoint(
         EntryPointTree tree,
         ImmutableArray<Figure> figures,
@@ -39,24 +39,26 @@ internal sealed class SolvedEntryPoint
         WhyBounds = solution.WhyNoProbability;
     }
 
-    /// <summary>True when all figures are the user's.</summary>
+    /// <summary>True when all probabilities come from availabilities that the user configured.</summary>
     public bool IsStated { get; }
 
     /// <summary>Ids of the components and domains whose failures are in the tree.</summary>
     public IEnumerable<string> NodeIds => _tree.Events.Select(e => e.Failure.NodeId);
 
-    /// <summary>Why there are only bounds; null when the answers are exact.</summary>
+    /// <summary>The reason why only bounds are available, or null when the results are exact.</summary>
     public string? WhyBounds { get; }
 
-    /// <summary>True when this is the answer for the other tree as well.</summary>
+    /// <summary>Returns true if this solution also applies to <paramref name="tree"/>.</summary>
     public bool IsOf(EntryPointTree tree) => _tree.IsSameAs(tree);
 
-    /// <summary>Share of time that the entry point is down: twice the same number where it is exact.</summary>
-    /// <param name="of">Which of the figures count.</param>
+    /// <summary>
+    /// Returns bounds on the fraction of time that the entry point is down. They are equal for an exact result.
+    /// </summary>
+    /// <param name="of">Selects the value to use from the range of each event.</param>
     public (double Lower, double Upper) Unavailability(Func<Figure, double> of) => Unavailability([.. _figures.Select(of)]);
 
-    /// <summary>The same for the expected figures, where some components fail by themselves with another probability.</summary>
-    /// <param name="losses">By id; each of these components has one event of its own, or none where it takes no part.</param>
+    /// <summary>Returns the expected unavailability when some components have a different failure probability.</summary>
+    /// <param name="losses">The new probabilities by component ID. Each such component has at most one event in the tree.</param>
     public double UnavailabilityWith(IReadOnlyDictionary<string, double> losses) =>
         Unavailability([
             .. _tree.Events.Zip(_figures, (e, f) =>
@@ -64,7 +66,7 @@ internal sealed class SolvedEntryPoint
             ),
         ]).Upper;
 
-    /// <summary>True when nothing brings it down, or one event and no other.</summary>
+    /// <summary>True when the tree has no more than one event.</summary>
     public bool HasOneEvent => _tree.Events.Length <= 1;
 
     private (double Lower, double Upper) Unavailability(double[] events)
@@ -78,10 +80,10 @@ internal sealed class SolvedEntryPoint
         return (exact, exact);
     }
 
-    /// <summary>True when something that takes part was measured.</summary>
+    /// <summary>True when at least one event has a measured probability.</summary>
     public bool HasMeasured => _figures.Any(f => f.Measured > 0);
 
-    /// <summary>What each component and domain matters; empty where there are only bounds.</summary>
+    /// <summary>The contribution of each component and domain to the downtime. Empty when only bounds are available.</summary>
     public ImmutableArray<AvailabilityShare> Shares => _shares ??= [.. FindShares()];
 
     private IEnumerable<AvailabilityShare> FindShares()
@@ -113,13 +115,14 @@ internal sealed class SolvedEntryPoint
                 : (With(own, 1), With(own, 0));
             without = Math.Max(0, without);
             var birnbaum = with - without;
+            var fussellVesely = birnbaum > 0 ? (top - without) / birnbaum * with / top : 0;
             return new AvailabilityShare(
                 failureClass,
                 node,
                 Rounded.RoundToShown((top - without) * EntryPointAvailability.MinutesInYear),
                 Rounded.RoundToShown(birnbaum),
                 Rounded.RoundToShown((top - without) / top),
-                Rounded.RoundToShown(birnbaum > 0 ? (top - without) / birnbaum * with / top : 0),
+                Rounded.RoundToShown(fussellVesely),
                 Rounded.RoundToShown(with / top),
                 without > top * NoDifference ? Rounded.RoundToShown(top / without) : null
             );

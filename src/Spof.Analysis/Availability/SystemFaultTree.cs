@@ -4,12 +4,12 @@ using Spof.Analysis.SystemTrees;
 
 namespace Spof.Analysis.Availability;
 
-/// <summary>A deployment target as the fault tree that its availability is computed from, for other tools to check.</summary>
+/// <summary>Builds the fault tree from which a target's availability is computed, so that other tools can verify it.</summary>
 public static class SystemFaultTree
 {
     /// <summary>
-    /// Two gates for each entry point, such as <c>checkout-read</c> and <c>checkout-write</c>, that no other gate uses. Unknowns are
-    /// treated as in the estimate, and events have its probabilities.
+    /// Creates a fault tree with two top-level gates per entry point, such as <c>checkout-read</c> and <c>checkout-write</c>.
+    /// Unknown values and event probabilities are the same as in the availability estimate.
     /// </summary>
     /// <exception cref="FaultTreeException">A cycle of dependencies is too large, or the target has no entry point.</exception>
     public static FaultTree FromTarget(DeploymentTarget target)

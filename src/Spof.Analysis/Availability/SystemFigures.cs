@@ -3,7 +3,7 @@ using Spof.Analysis.SystemTrees;
 
 namespace Spof.Analysis.Availability;
 
-/// <summary>One mode of a target under one reading, with a figure for everything that can happen in it.</summary>
+/// <summary>The fault tree of a target for one mode and one assumption about unknowns, with its event probabilities.</summary>
 internal sealed class SystemFigures
 {
     /// <exception cref="SystemTreeException">The system has no fault tree.</exception>
@@ -18,10 +18,10 @@ internal sealed class SystemFigures
         Seen = Tree.WithoutUnseen(e => Figures[e].Most);
     }
 
-    /// <summary>Without what never happens.</summary>
+    /// <summary>The tree without events of probability zero.</summary>
     public SystemTree Tree { get; }
 
-    /// <summary>Also without redundancy that changes no digit of an availability.</summary>
+    /// <summary>The tree without redundant branches that are too improbable to change any reported digit.</summary>
     public SystemTree Seen { get; }
 
     public Dictionary<SystemEvent, Figure> Figures { get; }

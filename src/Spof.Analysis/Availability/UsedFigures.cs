@@ -3,10 +3,12 @@ using Spof.Text;
 
 namespace Spof.Analysis.Availability;
 
-/// <summary>Every figure that took part in an estimate, once, with the nodes that it is used for: the surest first.</summary>
+/// <summary>Collects the distinct availability figures used in estimates, with their nodes, most reliable source first.</summary>
 internal sealed class UsedFigures(EventFigures figures)
 {
-    /// <summary>By the figure itself: comparing its texts for each event of a large system takes longer than the rest.</summary>
+    /// <summary>
+    /// Keyed by reference, because comparing the strings for every event dominates the run time of a large system.
+    /// </summary>
     private readonly Dictionary<AvailabilityFigure, HashSet<string>> _nodes = new(ReferenceEqualityComparer.Instance);
 
     public void AddFiguresOf(IEnumerable<SystemEvent> events)

@@ -1,10 +1,11 @@
 namespace Spof.Analysis.Calls;
 
-/// <summary>
-/// How often each component is called for one request when it is the one that fails. With N the number of calls that a component gets while all is
-/// well and F that when it fails, a call of v to w with a attempts adds N(v) to N(w), and to F(w) a · F(v) if v fails with w, so that its callers
-/// repeat it too, and a · N(v) if v goes on without w.
-/// </summary>
+/// <summary>Computes how many calls each component receives for one request when that component is failing.</summary>
+/// <remarks>
+/// Let N be the number of calls to a component when everything is healthy, and F the number when it fails. A call from v to w
+/// with a attempts adds N(v) to N(w). It adds a · F(v) to F(w) if v fails with w, because the callers of v then retry too,
+/// and a · N(v) if v continues without w.
+/// </remarks>
 internal sealed class CallCounts
 {
     private readonly Dictionary<int, double> _calls = [];
@@ -20,6 +21,6 @@ internal sealed class CallCounts
         }
     }
 
-    /// <summary>Sum over all paths of the products of attempts; beyond 2⁵³ rounded.</summary>
+    /// <summary>The sum, over all paths to the component, of the product of the attempts. Values above 2⁵³ are rounded.</summary>
     public double this[int component] => _calls[component];
 }

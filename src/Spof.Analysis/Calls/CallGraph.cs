@@ -2,7 +2,10 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Calls;
 
-/// <summary>Who calls whom to answer a request: dependencies of any strength, without those that only count at the start or aside of requests.</summary>
+/// <summary>
+/// The calls between components that serve requests. It includes dependencies of any strength, except those used only at
+/// startup or by incidental background work.
+/// </summary>
 internal sealed class CallGraph
 {
     private readonly List<ComponentCall>[] _from;
@@ -13,7 +16,7 @@ internal sealed class CallGraph
         _from = [.. index.Components.Select(_ => new List<ComponentCall>())];
         foreach (var dependency in index.Target.Dependencies)
         {
-            // Routes call as the program that they are part of.
+            // A call made by a route is attributed to the program that contains the route.
             var own = index.IndexOf(dependency.From);
             var from =
                 own < 0 || index.Components[own].PartOf is not { } program || dependency.Targets.Contains(program)
@@ -26,10 +29,15 @@ internal sealed class CallGraph
 
             foreach (var target in dependency.Targets)
             {
+                var named = index.IndexOf(target);
+                if (named < 0)
+                {
+                    continue;
+                }
+
+                var to = index.Components[named].PartOf is { } called ? index.IndexOf(called) : named;
                 if (
-                    index.IndexOf(target) is >= 0 and var named
-                    && (index.Components[named].PartOf is { } called ? index.IndexOf(called) : named) is var to
-                    && to != from
+                    to != from
                     && index.Components[to].Kind is not (ComponentKind.Volume or ComponentKind.Node or ComponentKind.Network)
                 )
                 {
@@ -44,8 +52,8 @@ internal sealed class CallGraph
     public TargetIndex Index { get; }
 
     /// <summary>
-    /// For each component the number of its strongly connected group: callers have higher numbers than what they call, and components that call
-    /// each other in a circle share one. -1 where no entry point leads.
+    /// For each component, the number of its strongly connected component, or -1 if no entry point reaches it. Callers have
+    /// higher numbers than their callees, and components in a call cycle share a number.
     /// </summary>
     public int[] Groups { get; }
 
@@ -55,7 +63,7 @@ internal sealed class CallGraph
         (dependency.Phase & Phase.Request) != 0
         || ((dependency.Phase & Phase.Background) != 0 && background == BackgroundWork.Role.Purpose);
 
-    /// <summary>The calls as plain needs, so that the order of evaluation of the cut sets serves here too.</summary>
+    /// <summary>Converts the calls to a function graph, to reuse the cycle detection of <see cref="EvaluationOrder"/>.</summary>
     private static int[] GroupsOf(TargetIndex index, List<ComponentCall>[] hops)
     {
         var count = hops.Length;

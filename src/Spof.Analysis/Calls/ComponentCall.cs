@@ -1,35 +1,37 @@
 namespace Spof.Analysis.Calls;
 
-/// <summary>One component calls another, as one dependency says.</summary>
-/// <param name="From">Number of the caller.</param>
-/// <param name="To">Number of what is called.</param>
-/// <param name="Dependency">The dependency that shows it.</param>
+/// <summary>A call from one component to another, derived from a dependency.</summary>
+/// <param name="From">The index of the calling component.</param>
+/// <param name="To">The index of the called component.</param>
+/// <param name="Dependency">The dependency from which the call is derived.</param>
 internal sealed record ComponentCall(int From, int To, Dependency Dependency)
 {
     /// <summary>
-    /// Requests that one call becomes when they all fail. What is not known counts as one, and a retry that nobody counts as two. Several
-    /// targets share the attempts.
+    /// The number of requests that one call sends when all of them fail. An unknown policy counts as one attempt, and a retry
+    /// with an unknown count as two. The attempts are divided among the targets of the dependency.
     /// </summary>
     public int Attempts { get; } = AttemptsOf(Dependency);
 
-    /// <summary>True when the caller fails with what it calls, so that its own callers try again too.</summary>
+    /// <summary>True when a failure of the callee also fails the caller, so that upstream callers retry too.</summary>
     public bool Fails { get; } = Dependency.Strength == Strength.Hard && Dependency.Needed >= Dependency.Targets.Length;
 
     public Resilience? Client => Dependency.Client;
 
     public bool Repeats => Attempts > 1;
 
-    /// <summary>False only when it is known that no circuit breaker ends the calls after a while.</summary>
+    /// <summary>True unless the client is known to have no circuit breaker.</summary>
     public bool MayEnd => Client?.HasCircuitBreaker != false;
 
-    /// <summary>How long the caller may wait with all attempts; infinite when nothing ends it, null when that is not known.</summary>
+    /// <summary>
+    /// The longest wait across all attempts, in seconds. Infinite when there is no timeout, and null when unknown.
+    /// </summary>
     public double? Longest => Client is { IsUnlimited: true } ? double.PositiveInfinity : Client?.TotalSeconds;
 
     private static int AttemptsOf(Dependency dependency)
     {
         var attempts = dependency.Client switch
         {
-            { HasRetry: true, RetryRatio: { } ratio } => 1 + (int)Math.Round(ratio), // A budget bounds them when all fail.
+            { HasRetry: true, RetryRatio: { } ratio } => 1 + (int)Math.Round(ratio), // The retry budget limits the attempts.
             { HasRetry: true, Retries: { } retries } => retries + 1,
             { HasRetry: true } or { HasHedging: true } => 2,
             _ => 1,

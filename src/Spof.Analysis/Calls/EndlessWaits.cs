@@ -1,9 +1,11 @@
 namespace Spof.Analysis.Calls;
 
-/// <summary>Finds calls that may wait for ever: neither they nor any call before them on the way from the entry point has a time limit.</summary>
+/// <summary>
+/// Finds calls that can wait forever, because neither they nor any earlier call on the request path has a timeout.
+/// </summary>
 internal static class EndlessWaits
 {
-    /// <summary>Calls of which it is known, in the order of a request.</summary>
+    /// <summary>Returns the calls that are known to have no timeout, in request order.</summary>
     public static IEnumerable<ComponentCall> CallsWithoutLimit(RequestPaths paths)
     {
         var waits = new HashSet<int> { paths.Entry };

@@ -1,6 +1,8 @@
 namespace Spof.Analysis.Calls;
 
-/// <summary>What the calls of one request do to each other, as far as findings and the assessment tell of it; the paths themselves are not kept.</summary>
+/// <summary>
+/// The retry and timeout problems on the request paths of one entry point. The paths themselves are not retained.
+/// </summary>
 internal sealed class EntryCalls
 {
     private readonly CallGraph _graph;
@@ -29,7 +31,7 @@ internal sealed class EntryCalls
 
     private RequestAssessment Assess(RequestPaths paths, WorstPaths worst)
     {
-        // A route is carried by its proxy, which is no call of its own.
+        // The edge from a route to its proxy is not a network call.
         var hops = paths
             .Hops.Where(h => h.Client is not null || _graph.Index.Components[h.From].Kind != ComponentKind.Route)
             .ToArray();

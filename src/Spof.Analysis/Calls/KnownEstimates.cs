@@ -1,8 +1,8 @@
 namespace Spof.Analysis.Calls;
 
 /// <summary>
-/// Takes estimates back that rest on what is not known. An entry point with a call that leads nobody knows where may need more than took part, so
-/// what was computed is no more than a bound; one for which nothing took part that can fail has no figure at all.
+/// Withdraws availability estimates that rest on incomplete information. An entry point with an unresolved call may have more
+/// dependencies, so its estimate becomes an upper bound. An entry point with no known dependency that can fail gets no estimate.
 /// </summary>
 internal static class KnownEstimates
 {
@@ -23,17 +23,21 @@ internal static class KnownEstimates
             return estimate;
         }
 
-        var isEmpty = estimate.LowestPercent >= Always;
-        return open is null && !isEmpty
-            ? estimate
-            : estimate with
-            {
-                Percent = null,
-                LowestPercent = null,
-                HighestPercent = isEmpty ? null : estimate.Percent,
-                WhyNotExact = open is null ? "none of its dependencies is known" : Reason(open),
-                Shares = [],
-            };
+        var hasNoKnownFailure = estimate.LowestPercent >= Always;
+        if (open is null && !hasNoKnownFailure)
+        {
+            return estimate;
+        }
+
+        var reason = open is null ? "none of its dependencies is known" : Reason(open);
+        return estimate with
+        {
+            Percent = null,
+            LowestPercent = null,
+            HighestPercent = hasNoKnownFailure ? null : estimate.Percent,
+            WhyNotExact = reason,
+            Shares = [],
+        };
     }
 
     private static string Reason(OpenCalls open) =>

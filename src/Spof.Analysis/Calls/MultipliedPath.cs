@@ -1,15 +1,21 @@
 namespace Spof.Analysis.Calls;
 
-/// <summary>A path on which several calls repeat what fails.</summary>
-/// <param name="Factor">Product of the attempts.</param>
-/// <param name="IsSustained">True when no circuit breaker ends it.</param>
-/// <param name="Hops">From the first call that repeats to the component that fails.</param>
+/// <summary>A call path on which several layers retry, so that their attempts multiply.</summary>
+/// <param name="Factor">The product of the attempts.</param>
+/// <param name="IsSustained">True when no circuit breaker stops the retries.</param>
+/// <param name="Hops">The calls from the first retrying call to the failing component.</param>
 internal sealed record MultipliedPath(double Factor, bool IsSustained, IReadOnlyList<ComponentCall> Hops)
 {
-    /// <summary>Three attempts in each of two layers. Two of two are four requests instead of one, which a service that is away survives.</summary>
+    /// <summary>
+    /// The smallest factor that is reported: three attempts in each of two layers. Two attempts in each give only four requests,
+    /// which a failing service can tolerate.
+    /// </summary>
     private const double MinFactor = 9;
 
-    /// <summary>For each component that is hit hard enough and called with retries the worst path, those that go on as long as the failure does first.</summary>
+    /// <summary>
+    /// Returns the worst path to each component that is called with retries and reaches the minimum factor. Paths without a
+    /// circuit breaker are preferred.
+    /// </summary>
     public static IEnumerable<MultipliedPath> FromWorstPaths(RequestPaths paths, WorstPaths worst)
     {
         if (!paths.Components.Any(c => worst.Multiplied(c) >= MinFactor))

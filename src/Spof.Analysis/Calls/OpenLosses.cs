@@ -4,8 +4,8 @@ using Spof.Analysis.Scenarios;
 namespace Spof.Analysis.Calls;
 
 /// <summary>
-/// After which losses nobody can say whether an entry point goes on: it would stop if each call that leads nobody knows where led to something that is
-/// down. Answers one loss after the other.
+/// Finds the entry points whose state after a failure is unknown, because they would be down if their unresolved calls led to a
+/// failed component. An instance simulates one failure at a time.
 /// </summary>
 internal sealed class OpenLosses(TargetIndex index)
 {
@@ -17,11 +17,11 @@ internal sealed class OpenLosses(TargetIndex index)
         ]
     );
 
-    /// <summary>What is open, whatever is lost.</summary>
+    /// <summary>The unresolved calls of the target, independent of any failure.</summary>
     public OpenWays Ways { get; } = new(index);
 
-    /// <summary>The same for components and domains that are lost as a whole; nothing for ids of anything else.</summary>
-    /// <param name="nodeIds">Their ids.</param>
+    /// <summary>Returns the entry points whose state is unknown after the given components and domains fail entirely.</summary>
+    /// <param name="nodeIds">The IDs of components and domains. If any ID is neither, the result is empty.</param>
     public ImmutableArray<OpenCalls> After(IReadOnlyCollection<string> nodeIds)
     {
         if (Ways.IsEmpty || nodeIds.Any(id => index.IndexOf(id) < 0 && index.Domains.IndexOf(id) < 0))
@@ -38,8 +38,8 @@ internal sealed class OpenLosses(TargetIndex index)
         return After(LostNodes.FromNodes(index, [.. nodeIds.Select(id => new LostNode(id))]).DownIn);
     }
 
-    /// <param name="downIn">The functions of a graph that are lost by themselves.</param>
-    /// <returns>The entry points that are not known to go on, each with the calls that leave it open.</returns>
+    /// <param name="downIn">Returns the functions of a graph that fail initially.</param>
+    /// <returns>The entry points whose state is unknown, each with the unresolved calls responsible.</returns>
     public ImmutableArray<OpenCalls> After(Func<FunctionGraph, IEnumerable<int>> downIn)
     {
         if (Ways.IsEmpty)
@@ -67,10 +67,10 @@ internal sealed class OpenLosses(TargetIndex index)
     }
 
     /// <summary>
-    /// Returns the components whose state is unknown after a failure, each with an unresolved address on its path that may lead to
-    /// something that is down.
+    /// Returns the components whose state is unknown after a failure, each with an unresolved address on its path that may lead
+    /// to something that is down.
     /// </summary>
-    /// <param name="downIn">Returns the functions of a graph that fail by themselves.</param>
+    /// <param name="downIn">Returns the functions of a graph that fail initially.</param>
     public Dictionary<int, UnlinkedEndpoint> FindUnknownComponents(Func<FunctionGraph, IEnumerable<int>> downIn)
     {
         var unknown = new Dictionary<int, UnlinkedEndpoint>();
@@ -83,7 +83,7 @@ internal sealed class OpenLosses(TargetIndex index)
             var origins = new Dictionary<int, int>();
             foreach (var function in propagation.Fallen.Where(f => !down.Contains(f)))
             {
-                // A function falls after its cause, so the call of the cause is already known.
+                // A function fails after its cause, so the call responsible for the cause is already known.
                 var component = graph.ComponentOf[function];
                 origins[function] = calls.Contains(component)
                     ? calls[component].Min()
@@ -98,7 +98,9 @@ internal sealed class OpenLosses(TargetIndex index)
         return unknown;
     }
 
-    /// <summary>Lets every caller fall whose open calls may lead to what is down, until that brings down nothing more.</summary>
+    /// <summary>
+    /// Fails every caller whose unresolved call may reach a failed component, until nothing more fails. Returns those calls.
+    /// </summary>
     private HashSet<int> Leading(FunctionGraph graph, Propagation propagation, int[] lost)
     {
         var leading = new HashSet<int>();

@@ -5,7 +5,7 @@ using Spof.Text;
 namespace Spof.Analysis.Calls;
 
 /// <summary>
-/// Which calls on the way of an entry point lead nobody knows where. The way is all that a request needs or may need.
+/// Indexes the unresolved calls of each entry point, across all components that its requests require or may require.
 /// </summary>
 internal sealed class OpenWays
 {
@@ -15,7 +15,9 @@ internal sealed class OpenWays
     private readonly UnlinkedEndpoint[] _calls;
     private readonly int[] _callers;
 
-    /// <summary>By entry point, the positions of its open calls, ascending; one array for all that share a component.</summary>
+    /// <summary>
+    /// The sorted indexes of each entry point's unresolved calls. Entry points of one component share an array.
+    /// </summary>
     private readonly int[][] _ofEntryPoint;
 
     public OpenWays(TargetIndex index)
@@ -37,16 +39,16 @@ internal sealed class OpenWays
         EntryPoints = [.. Enumerable.Range(0, _ofEntryPoint.Length).Where(e => _ofEntryPoint[e].Length > 0)];
     }
 
-    /// <summary>True where every call is known, so that nothing is open.</summary>
+    /// <summary>True when there are no unresolved calls.</summary>
     public bool IsEmpty => _calls.Length == 0;
 
-    /// <summary>Positions of the entry points that have some.</summary>
+    /// <summary>The indexes of the entry points that have unresolved calls.</summary>
     public ImmutableArray<int> EntryPoints { get; }
 
-    /// <summary>For each entry point that has some, its open calls.</summary>
+    /// <summary>Returns the unresolved calls of every entry point that has any.</summary>
     public ImmutableArray<OpenCalls> All() => [.. EntryPoints.Select(e => OpenCallsOf(e, _ => true)!)];
 
-    /// <summary>The open calls of an entry point among those asked about; null for none.</summary>
+    /// <summary>Returns the unresolved calls of an entry point that match a filter, or null if there are none.</summary>
     public OpenCalls? OpenCallsOf(int entryPoint, Func<int, bool> isAsked)
     {
         int[] calls = [.. _ofEntryPoint[entryPoint].Where(isAsked).DistinctBy(c => _calls[c])];
@@ -59,7 +61,7 @@ internal sealed class OpenWays
             );
     }
 
-    /// <summary>The same for a <see cref="LossModel"/>.</summary>
+    /// <summary>Converts the unresolved calls to the form used by <see cref="LossModel"/>.</summary>
     public OpenModel Describe()
     {
         var kinds = _calls.Select(GetClient).Distinct().ToList();
@@ -83,13 +85,13 @@ internal sealed class OpenWays
     /// <summary>Returns the unresolved address of a call.</summary>
     public UnlinkedEndpoint GetEndpoint(int call) => _calls[call];
 
-    /// <summary>Number of the component that makes the call.</summary>
+    /// <summary>Returns the index of the component that makes the call.</summary>
     public int CallerOf(int call) => _callers[call];
 
-    /// <summary>The calls that may lead to one of these components, other than their callers.</summary>
+    /// <summary>Returns the calls that may reach one of the given components, other than the caller itself.</summary>
     public IEnumerable<int> LeadingTo(IEnumerable<int> components)
     {
-        // Two of a kind are enough: at most one of them is the caller.
+        // Two candidates per client kind are enough, because at most one of them is the caller.
         int[] all = [.. components.Select(GetServer).Distinct()];
         var ends = _calls
             .Select(GetClient)
@@ -98,7 +100,10 @@ internal sealed class OpenWays
         return Enumerable.Range(0, _calls.Length).Where(c => ends[GetClient(_calls[c])].Any(e => e != GetProgram(_callers[c])));
     }
 
-    /// <summary>An unresolved call may mean any route of a program, so a route that is down counts as its program. A job does not.</summary>
+    /// <summary>
+    /// Maps a route to its program, because an unresolved call may target any route of a program. Other components, including
+    /// jobs, map to themselves.
+    /// </summary>
     private int GetServer(int component) =>
         _index.Components[component].Routes.Any(route => !route.Kind.IsBackground()) ? GetProgram(component) : component;
 
@@ -108,8 +113,8 @@ internal sealed class OpenWays
         (call.Kind, call.Technology is null ? null : Server.Named(call.Technology));
 
     /// <summary>
-    /// A client of one protocol cannot reach a server of another. A third party has a name of its own, so an unresolved address is
-    /// not one of them, and nothing calls a job, a disk or a network.
+    /// Returns true if an unresolved call from this kind of client may reach the component. The protocols must match. Third
+    /// parties are excluded because they have well-known addresses, and jobs, disks and networks because nothing calls them.
     /// </summary>
     private static bool CanLeadTo((ComponentKind? Kind, Server? Protocol) client, Component component)
     {
@@ -140,10 +145,14 @@ internal sealed class OpenWays
             }
         }
 
-        return kind.IsStore()
-            ? component.Kind == kind
-                || component is { Kind: ComponentKind.LoadBalancer } or { Kind: ComponentKind.Workload, Technology: null }
-            : !component.Kind.IsStore() || component.Technology == client.Protocol?.Product && component.Technology is not null;
+        if (kind.IsStore())
+        {
+            return component.Kind == kind
+                || component is { Kind: ComponentKind.LoadBalancer } or { Kind: ComponentKind.Workload, Technology: null };
+        }
+
+        return !component.Kind.IsStore()
+            || (component.Technology == client.Protocol?.Product && component.Technology is not null);
     }
 
     private OpenCall Told(UnlinkedEndpoint call) =>
@@ -174,7 +183,7 @@ internal sealed class OpenWays
             }
         }
 
-        // Only what leads to an open call is walked from each entry point.
+        // From each entry point, traverse only the components that lead to an unresolved call.
         var callsOf = Enumerable.Range(0, _calls.Length).ToLookup(c => _callers[c]);
         var leading = Reach(_callers, users, _ => true);
         var byComponent = new Dictionary<int, int[]>();

@@ -2,10 +2,13 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Calls;
 
-/// <summary>What one request of each entry point of a target can turn into when something behind it fails or hangs.</summary>
+/// <summary>Analyzes how retries and timeouts affect a request to each entry point when a dependency fails or hangs.</summary>
 internal static class RequestAnalysis
 {
-    /// <summary>Linear in the calls of each entry point; nothing where no client tells how it calls.</summary>
+    /// <summary>
+    /// Analyzes each entry point in time linear in its calls. The result is empty when no client has known retry or timeout
+    /// settings.
+    /// </summary>
     public static ImmutableArray<EntryCalls> AnalyzeRequests(TargetIndex index, CancellationToken cancellation)
     {
         if (!index.Target.Dependencies.Any(d => Tells(d.Client)))

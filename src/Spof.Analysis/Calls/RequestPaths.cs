@@ -1,8 +1,8 @@
 namespace Spof.Analysis.Calls;
 
 /// <summary>
-/// The ways that a request of one entry point can take, as a graph without circles. Inside a circle of components only calls that lead farther
-/// away from the entry point count: a request that came back to where it was is answered there.
+/// The call paths that a request to one entry point can take, as an acyclic graph. Within a cycle, only calls that lead away
+/// from the entry point are kept, on the assumption that a request that returns to a component ends there.
 /// </summary>
 internal sealed class RequestPaths
 {
@@ -37,13 +37,13 @@ internal sealed class RequestPaths
 
     public int Entry { get; }
 
-    /// <summary>All components that a request may reach, callers before what they call.</summary>
+    /// <summary>The components that a request may reach, with callers before callees.</summary>
     public int[] Components { get; }
 
-    /// <summary>Their calls in the same order.</summary>
+    /// <summary>The calls made by <see cref="Components"/>, in the same order.</summary>
     public ComponentCall[] Hops { get; }
 
-    /// <summary>A shortest way from the entry point to the component.</summary>
+    /// <summary>Returns a shortest path from the entry point to the component.</summary>
     public IEnumerable<ComponentCall> WayTo(int component)
     {
         var way = new Stack<ComponentCall>();

@@ -1,21 +1,21 @@
 namespace Spof.Analysis.Calls;
 
 /// <summary>
-/// Compares, at each component of a request, how long its callers wait for it with how long it may wait itself. Waiting must get shorter from the
-/// outside to the inside, or the work of the inner one is for nobody.
+/// Finds components that may wait longer for a dependency than their callers wait for them. Timeouts must decrease along a
+/// request path, or inner calls keep working after the caller has given up.
 /// </summary>
 internal static class TimeoutOrder
 {
-    /// <param name="Outer">The caller that gives up first.</param>
-    /// <param name="Seconds">How long it waits for one answer.</param>
-    /// <param name="Inner">Calls of the component that may take longer, the longest first.</param>
+    /// <param name="Outer">The incoming call that times out first.</param>
+    /// <param name="Seconds">The per-attempt timeout of the incoming call.</param>
+    /// <param name="Inner">The outgoing calls that may take longer, the longest first.</param>
     internal sealed record Conflict(ComponentCall Outer, double Seconds, IReadOnlyList<ComponentCall> Inner)
     {
-        /// <summary>True when both times are written by someone, and no default of a library takes part.</summary>
+        /// <summary>True when both timeouts are configured explicitly instead of being library defaults.</summary>
         public bool IsStated => Outer.Client?.DefaultLimit is null && Inner[0].Client?.DefaultLimit is null;
     }
 
-    /// <summary>At most one for each component, in the order of the components.</summary>
+    /// <summary>Returns at most one conflict for each component, in component order.</summary>
     public static IEnumerable<Conflict> ConflictsIn(RequestPaths paths)
     {
         var callers = paths.Hops.ToLookup(h => h.To);
@@ -44,8 +44,9 @@ internal static class TimeoutOrder
     }
 
     /// <summary>
-    /// The hop of the caller that gives up first. One that has several clients for the component waits as long as the most patient of them, for
-    /// which of them takes which path is not known; and one whose time is not known is left out. A stated time goes before a default.
+    /// Returns the incoming call that times out first, preferring explicit timeouts to defaults. A caller with several clients
+    /// counts with its longest timeout, because it is unknown which client a request uses. Callers with an unknown timeout are
+    /// skipped.
     /// </summary>
     private static ComponentCall? Shortest(IEnumerable<ComponentCall> callers) =>
         callers

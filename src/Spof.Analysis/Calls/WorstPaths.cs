@@ -1,18 +1,20 @@
 namespace Spof.Analysis.Calls;
 
 /// <summary>
-/// For each component the path on which attempts multiply most when it fails. A path counts from its first call that repeats; between that one and
-/// the component every caller must fail with what it calls, or nobody above it would try again.
+/// Finds, for each component, the path on which retries multiply most when that component fails. A path starts at its first
+/// retrying call. Every later caller must propagate the failure, because otherwise nothing upstream retries.
 /// </summary>
 internal sealed class WorstPaths
 {
     private readonly RequestPaths _paths;
 
-    /// <summary>Best product that ends in a component, by whether one call on the way repeats or several.</summary>
+    /// <summary>The path with the largest factor to each component, separately for one retrying call and for several.</summary>
     private readonly Dictionary<(int Component, bool Several), Step> _best = [];
 
-    /// <param name="paths">The ways of a request.</param>
-    /// <param name="isSustained">True to leave out what a circuit breaker ends, or may end: what is left goes on as long as the failure does.</param>
+    /// <param name="paths">The call paths of a request.</param>
+    /// <param name="isSustained">
+    /// True to skip calls that may have a circuit breaker, leaving retries that last the whole outage.
+    /// </param>
     public WorstPaths(RequestPaths paths, bool isSustained = false)
     {
         _paths = paths;
@@ -36,16 +38,20 @@ internal sealed class WorstPaths
         }
     }
 
-    /// <summary>Largest product of attempts that ends in the component; 1 when nothing on the way repeats.</summary>
+    /// <summary>Returns the largest product of attempts on any path to the component, or 1 when no call retries.</summary>
     public double Factor(int component) => Best(component)?.Factor ?? 1;
 
-    /// <summary>The same where at least two calls on the way repeat, which is what multiplies; 1 when there is no such way.</summary>
+    /// <summary>
+    /// Returns the largest product of attempts on paths with at least two retrying calls, or 1 if there is none.
+    /// </summary>
     public double Multiplied(int component) => _best.GetValueOrDefault((component, true))?.Factor ?? 1;
 
-    /// <summary>The way of <see cref="Factor"/> from the entry point, with the attempts that count.</summary>
+    /// <summary>
+    /// Returns the path from the entry point that yields <see cref="Factor"/>, with the attempts counted per call.
+    /// </summary>
     public IReadOnlyList<(ComponentCall Hop, int Attempts)> PathTo(int component) => PathOf(Best(component), component);
 
-    /// <summary>The way of <see cref="Multiplied"/>.</summary>
+    /// <summary>Returns the path from the entry point that yields <see cref="Multiplied"/>.</summary>
     public IReadOnlyList<(ComponentCall Hop, int Attempts)> MultipliedPathTo(int component) =>
         PathOf(_best.GetValueOrDefault((component, true)), component);
 

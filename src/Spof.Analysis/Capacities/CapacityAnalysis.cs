@@ -3,13 +3,13 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Capacities;
 
-/// <summary>Answers for every single loss in a target whether what is left can carry the load.</summary>
+/// <summary>Determines, for each single failure in a target, whether the surviving instances can handle the load.</summary>
 internal static class CapacityAnalysis
 {
-    /// <param name="index">The target, with its loads multiplied.</param>
-    /// <param name="loadFactor">What they were multiplied by.</param>
-    /// <param name="cancellation">Ends the work early.</param>
-    /// <returns>Null where no load is declared and no autoscaler keeps one.</returns>
+    /// <param name="index">The target, with its loads already scaled.</param>
+    /// <param name="loadFactor">The factor by which the loads were scaled.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
+    /// <returns>The assessment, or null when no load is declared or implied by an autoscaler.</returns>
     public static CapacityAssessment? AnalyzeCapacity(TargetIndex index, decimal loadFactor, CancellationToken cancellation)
     {
         if (!Array.Exists(index.Components, c => c.Capacity is not null || c.Unknowns.Any(u => u.What == Unknown.Load)))
@@ -28,7 +28,9 @@ internal static class CapacityAnalysis
         };
     }
 
-    /// <summary>Certain cascades, and of the others those that come true only if instances carry what an autoscaler keeps them at.</summary>
+    /// <summary>
+    /// Returns the certain overload cascades, and those that occur only if instances run at their autoscaler's target.
+    /// </summary>
     private static IEnumerable<Cascade> Cascades(TargetIndex index, CancellationToken cancellation)
     {
         var certain = new CascadeWalk(index, Reading.Favourable);
@@ -38,13 +40,13 @@ internal static class CapacityAnalysis
         foreach (var (loss, lost) in Losses(index, [.. certain.Candidates.Concat(possible?.Candidates ?? []).Distinct().Order()]))
         {
             cancellation.ThrowIfCancellationRequested();
-            if (
-                (
-                    Follow(certain, loss, lost, Verdict.Certain)
-                    ?? (possible is null ? null : Follow(possible, loss, lost, Verdict.Possible))
-                ) is
-                { } cascade
-            )
+            var cascade = Follow(certain, loss, lost, Verdict.Certain);
+            if (cascade is null && possible is not null)
+            {
+                cascade = Follow(possible, loss, lost, Verdict.Possible);
+            }
+
+            if (cascade is not null)
             {
                 yield return cascade;
             }
@@ -79,7 +81,7 @@ internal static class CapacityAnalysis
         }
     }
 
-    /// <summary>One instance of each candidate, then each named host, zone and region.</summary>
+    /// <summary>Enumerates the failure of one instance of each candidate, then of each named host, zone and region.</summary>
     private static IEnumerable<(FailureEvent Loss, IReadOnlyDictionary<int, int> Lost)> Losses(
         TargetIndex index,
         int[] candidates

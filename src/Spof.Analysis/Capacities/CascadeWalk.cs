@@ -3,14 +3,15 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Capacities;
 
-/// <summary>
-/// Follows an overload to its end. What is lost leaves its load to the instances beside it, and what is down leaves it to its
-/// alternatives; who then gets more than it can take falls too. Load only ever moves and is never shed, so losing more never helps, and
-/// the least fixpoint does not depend on the order. One walk answers many losses.
-/// </summary>
+/// <summary>Simulates overload cascades. One instance can be reused for many failures.</summary>
+/// <remarks>
+/// The load of a failed instance moves to the other instances, and the load of a failed component moves to its alternatives.
+/// A component whose load then exceeds its capacity fails too. Load is never shed, so the process is monotone and its least
+/// fixpoint does not depend on the order of evaluation.
+/// </remarks>
 internal sealed class CascadeWalk
 {
-    // A load that was divided and added up again may differ in the last digits.
+    // Loads are rounded, because dividing a load and adding it up again can change its last digits.
     private const int Digits = 9;
 
     private readonly TargetIndex _index;
@@ -19,7 +20,9 @@ internal sealed class CascadeWalk
     private readonly (FunctionGraph Graph, Propagation Propagation)[] _modes;
 
     /// <param name="index">The target.</param>
-    /// <param name="reading">Favourably only declared loads count, unfavourably also those that an autoscaler keeps.</param>
+    /// <param name="reading">
+    /// The optimistic assumption uses only declared loads; the pessimistic one adds autoscaler targets.
+    /// </param>
     public CascadeWalk(TargetIndex index, Reading reading)
     {
         _index = index;
@@ -32,7 +35,7 @@ internal sealed class CascadeWalk
             }
         }
 
-        // Whether the load is carried is judged here, so that the graphs know nothing of it.
+        // This class checks capacity itself, so the graphs are built without it.
         var unloaded = new TargetIndex(
             index.Target with
             {
@@ -49,12 +52,15 @@ internal sealed class CascadeWalk
         ];
     }
 
-    /// <summary>Components of which the loss of an instance may overload something.</summary>
+    /// <summary>The components for which the failure of one instance may cause an overload.</summary>
     public IEnumerable<int> Candidates =>
         _moving.Exists ? Enumerable.Range(0, _index.Components.Length).Where(c => _index.Components[c].CanFail) : _groups.Keys;
 
-    /// <param name="lost">Instances that are lost, by component.</param>
-    /// <returns>What is overloaded, and the entry points that stop by mode: all of them, and those that only the overload stops.</returns>
+    /// <summary>Simulates the cascade that follows a failure.</summary>
+    /// <param name="lost">The number of failed instances, by component.</param>
+    /// <returns>
+    /// The overloads, all entry points that are down by mode, and those that are down only because of overload.
+    /// </returns>
     public (
         ImmutableArray<Overload> Steps,
         ImmutableArray<(Mode Mode, int EntryPoint)> Stops,
@@ -87,7 +93,10 @@ internal sealed class CascadeWalk
         }
     }
 
-    /// <summary>After <see cref="Follow"/>: component ids from what is down by itself up to an entry point that stops.</summary>
+    /// <summary>
+    /// Returns the component IDs on the path from the initial failure to an entry point that is down. Call <see cref="Follow"/>
+    /// first.
+    /// </summary>
     public ImmutableArray<string> Witness(Mode mode, int entryPoint)
     {
         var (graph, propagation) = Array.Find(_modes, m => m.Graph.Mode == mode);
@@ -101,7 +110,7 @@ internal sealed class CascadeWalk
         return [.. way];
     }
 
-    /// <summary>What it follows, for a <see cref="LossModel"/>.</summary>
+    /// <summary>Converts the graphs and capacities to the form used by <see cref="LossModel"/>.</summary>
     public LoadModel Describe(Func<FunctionGraph, LossWalk> walkOf) =>
         new(
             Array.ConvertAll(_modes, mode => walkOf(mode.Graph)),
@@ -134,10 +143,10 @@ internal sealed class CascadeWalk
     private static int[] Functions(FunctionGraph graph, int component) =>
         graph.PrimaryOf[component] == component ? [component] : [component, graph.PrimaryOf[component]];
 
-    /// <summary>What no longer reads; of it, what no longer writes either is down.</summary>
+    /// <summary>Returns the components that no longer serve reads. They are fully down only if writes fail too.</summary>
     private IEnumerable<int> Fallen() => _modes[0].Propagation.Fallen.Select(f => _modes[0].Graph.ComponentOf[f]);
 
-    /// <summary>A component that still reads or writes still takes load.</summary>
+    /// <summary>Returns true if the component serves neither reads nor writes. Otherwise it still takes load.</summary>
     private bool IsDown(int component) =>
         Array.TrueForAll(_modes, m => m.Propagation.IsDown(m.Graph.Mode == Mode.Read ? component : m.Graph.PrimaryOf[component]));
 
@@ -158,20 +167,26 @@ internal sealed class CascadeWalk
         var carriers = SurvivorLoads.Carriers(component, left);
         var room = carriers * capacity.Most!.Value;
 
-        // What is overloaded before anything is lost is not the work of the loss.
-        return
-            left > 0
-            && (carriers < SurvivorLoads.Carriers(component, instances) || moved > 0)
-            && load > room * capacity.MaxUtilisation
-            ? new Overload(
-                round,
-                component.Id,
-                left,
-                load,
-                room,
-                [.. from.Select(f => _index.Components[f].Id).Order(StringComparer.Ordinal)]
-            )
-            : null;
+        if (left <= 0)
+        {
+            return null;
+        }
+
+        // An overload that exists before the failure is not attributed to the failure.
+        var isAffected = carriers < SurvivorLoads.Carriers(component, instances) || moved > 0;
+        if (!isAffected || load <= room * capacity.MaxUtilisation)
+        {
+            return null;
+        }
+
+        return new Overload(
+            round,
+            component.Id,
+            left,
+            load,
+            room,
+            [.. from.Select(f => _index.Components[f].Id).Order(StringComparer.Ordinal)]
+        );
     }
 
     private static (Capacity, int)? GroupOf(Component component, Reading reading)

@@ -3,8 +3,8 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.Capacities;
 
 /// <summary>
-/// Where the load of a component goes when it is down: evenly to what is left of the alternatives that its callers have. It moves only
-/// where that is certain: the load is declared, all callers name the same alternatives, and the loads have one unit.
+/// Distributes the load of a failed component evenly among its callers' surviving alternatives. Load moves only when that is
+/// certain: the load is declared, all callers list the same alternatives, and the loads use the same unit.
 /// </summary>
 internal sealed class MovingLoad
 {
@@ -35,20 +35,22 @@ internal sealed class MovingLoad
             .ToLookup(m => m.To, m => m.From);
     }
 
-    /// <summary>False where no load can move, so that a loss is felt by the instances beside it alone.</summary>
+    /// <summary>
+    /// False when no load can move between components, so a failure affects only the component's other instances.
+    /// </summary>
     public bool Exists => _sources.Count > 0;
 
-    /// <summary>Components that share the load of this one once it is down.</summary>
+    /// <summary>Returns the components that share the load of the given component when it is down.</summary>
     public IEnumerable<int> From(int component) => _alternatives.GetValueOrDefault(component, []);
 
-    /// <summary>Load that a component gets from others that are down, and which these are.</summary>
+    /// <summary>Returns the load that a component receives from failed components, and those components.</summary>
     public (decimal Load, int[] From) To(int component, Func<int, bool> isDown)
     {
         int[] from = [.. _sources[component].Where(isDown)];
         return (from.Sum(f => _index.Components[f].Capacity!.Load / _alternatives[f].Count(a => !isDown(a))), from);
     }
 
-    /// <summary>All whose load may move to a component.</summary>
+    /// <summary>Returns all components whose load may move to the given component.</summary>
     public MovedLoad[] SourcesOf(int component) =>
         [.. _sources[component].Select(from => new MovedLoad(from, _index.Components[from].Capacity!.Load, _alternatives[from]))];
 

@@ -3,15 +3,16 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.Capacities;
 
 /// <summary>
-/// N-1 for the instances of one component. With utilisation u before, losing m of n equal instances leaves the others
-/// u · n ÷ (n − m); one of n zones, u · n ÷ (n − 1).
+/// Performs the N-1 capacity check for one component. At utilization u, losing m of n equal instances raises the utilization of
+/// the others to u · n ÷ (n − m). Losing one of n zones raises it to u · n ÷ (n − 1).
 /// </summary>
 internal static class SurvivorLoads
 {
     private const int Digits = 4;
 
+    /// <summary>Returns the load of a component before and after the failure of an instance, a host and a zone.</summary>
     /// <param name="index">The target.</param>
-    /// <param name="number">Number of the component.</param>
+    /// <param name="number">The index of the component.</param>
     public static GroupLoad LoadOfGroup(TargetIndex index, int number)
     {
         var component = index.Components[number];
@@ -45,22 +46,42 @@ internal static class SurvivorLoads
         };
     }
 
-    /// <summary>How full the others are when so many instances are lost; null where that is not known.</summary>
-    public static SurvivorLoad? After(Component component, int lost) =>
-        component is { CanFail: true, Capacity: { } capacity, Instances.Min: > 0 and var n }
-        && !Redundancy.IsThirdParty(component)
-            ? After(component, capacity, n, new Loss(FailureClass.Instance, Math.Min(lost, n), Math.Min(lost, n), null))
-            : null;
+    /// <summary>Returns the load on the survivors after the given number of instances fail, or null if it is unknown.</summary>
+    public static SurvivorLoad? After(Component component, int lost)
+    {
+        if (
+            component is not { CanFail: true, Capacity: { } capacity, Instances.Min: > 0 and var instances }
+            || Redundancy.IsThirdParty(component)
+        )
+        {
+            return null;
+        }
 
-    /// <summary>Instances that share the load of so many that are up.</summary>
+        var failed = Math.Min(lost, instances);
+        return After(component, capacity, instances, new Loss(FailureClass.Instance, failed, failed, null));
+    }
+
+    /// <summary>Returns how many of the running instances serve load: all of them, or one if the others are standbys.</summary>
     public static int Carriers(Component component, int up) => Redundancy.SharesLoad(component) ? up : Math.Min(up, 1);
 
-    /// <summary>That nothing is left is no question of load; it only counts when no loss leaves anything.</summary>
-    private static LoadVerdict Worst(LoadVerdict[] verdicts) =>
-        verdicts.Contains(LoadVerdict.Overloaded) ? LoadVerdict.Overloaded
-        : verdicts.Contains(LoadVerdict.Unknown) ? LoadVerdict.Unknown
-        : verdicts[..^1].Contains(LoadVerdict.Carried) ? LoadVerdict.Carried
-        : LoadVerdict.NoneLeft;
+    /// <summary>
+    /// Returns the worst result. The last element is the result without any failure. A failure that leaves no instance is not a
+    /// capacity problem, so it is returned only when no failure leaves an instance.
+    /// </summary>
+    private static LoadVerdict Worst(LoadVerdict[] verdicts)
+    {
+        if (verdicts.Contains(LoadVerdict.Overloaded))
+        {
+            return LoadVerdict.Overloaded;
+        }
+
+        if (verdicts.Contains(LoadVerdict.Unknown))
+        {
+            return LoadVerdict.Unknown;
+        }
+
+        return verdicts[..^1].Contains(LoadVerdict.Carried) ? LoadVerdict.Carried : LoadVerdict.NoneLeft;
+    }
 
     private static SurvivorLoad After(Component component, Capacity capacity, int n, Loss loss)
     {
@@ -107,11 +128,12 @@ internal static class SurvivorLoads
             return (LoadVerdict.Unknown, "the load exceeds the CPU request, so it depends on the spare capacity of the hosts");
         }
 
-        // At peak an autoscaler runs more instances than its minimum.
-        return
+        // At peak load, an autoscaler runs more instances than its minimum.
+        var mayScaleOut =
             capacity.Source == LoadSource.Declared
             && !component.Instances.IsExact
-            && (component.Instances.Max is not { } max || capacity.NeededFor(load) <= max)
+            && (component.Instances.Max is not { } max || capacity.NeededFor(load) <= max);
+        return mayScaleOut
             ? (LoadVerdict.Unknown, "the replica count at this load is not declared")
             : (LoadVerdict.Overloaded, null);
     }
@@ -143,18 +165,30 @@ internal static class SurvivorLoads
         }
     }
 
-    /// <summary>Why nothing can be said about the load of a component.</summary>
-    public static string WhyNotKnown(Component component) =>
-        component.Unknowns.FirstOrDefault(u => u.What == Unknown.Load)?.Reason
-        ?? (
-            component.Capacity is null ? "no load is declared, and no autoscaler has a target"
-            : !component.CanFail ? "it has no instances of its own; set the capacity of its members"
-            : component.Instances.Reason ?? "no instance runs"
-        );
+    /// <summary>Returns the reason why the load of a component cannot be analyzed.</summary>
+    public static string WhyNotKnown(Component component)
+    {
+        if (component.Unknowns.FirstOrDefault(u => u.What == Unknown.Load)?.Reason is { } reason)
+        {
+            return reason;
+        }
 
-    /// <param name="Class">What is lost.</param>
-    /// <param name="Least">Instances that are certainly lost with it.</param>
-    /// <param name="Most">Instances that may be.</param>
-    /// <param name="Reason">Why these are not the same.</param>
+        if (component.Capacity is null)
+        {
+            return "no load is declared, and no autoscaler has a target";
+        }
+
+        if (!component.CanFail)
+        {
+            return "it has no instances of its own; set the capacity of its members";
+        }
+
+        return component.Instances.Reason ?? "no instance runs";
+    }
+
+    /// <param name="Class">The kind of failure.</param>
+    /// <param name="Least">The number of instances that certainly fail.</param>
+    /// <param name="Most">The number of instances that may fail.</param>
+    /// <param name="Reason">The reason why the two numbers differ.</param>
     private readonly record struct Loss(FailureClass Class, int Least, int Most, string? Reason);
 }

@@ -2,10 +2,10 @@ using Spof.Analysis.Findings;
 
 namespace Spof.Analysis.Changes;
 
-/// <summary>Creates the baseline of a result.</summary>
+/// <summary>Creates a baseline from an assessment.</summary>
 public static class BaselineBuilder
 {
-    /// <summary>Returns what a later scan needs to know about this result. Findings about a change are not part of it.</summary>
+    /// <summary>Returns the data that a later scan compares against. Findings about a change are excluded.</summary>
     public static Baseline Build(Assessment assessment)
     {
         var system = assessment.System;
@@ -24,7 +24,7 @@ public static class BaselineBuilder
         };
     }
 
-    /// <summary>Returns the gaps behind which a component may be declared.</summary>
+    /// <summary>Returns the gaps for unread inputs that may declare a component.</summary>
     internal static IEnumerable<Gap> GetUnreadInputs(SystemModel system) =>
         system.Gaps.Where(g =>
             g is { Kind: not GapKind.Note, Subject: not (GapSubject.Packages or GapSubject.ProjectStatement) }

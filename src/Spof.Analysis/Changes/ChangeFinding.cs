@@ -4,10 +4,10 @@ namespace Spof.Analysis.Changes;
 
 /// <summary>A finding about a change, before it becomes a <see cref="Finding"/>.</summary>
 /// <param name="RuleId">One of <see cref="ChangeRules"/>.</param>
-/// <param name="NodeId">The id of the component or target. It may no longer exist.</param>
-/// <param name="NodeName">Its name.</param>
-/// <param name="Problem">What the change does, in complete sentences.</param>
-/// <param name="Fix">What to do. The first sentence is the action.</param>
+/// <param name="NodeId">The ID of the component or target, which may no longer exist.</param>
+/// <param name="NodeName">The name of the component or target.</param>
+/// <param name="Problem">The effect of the change, in complete sentences.</param>
+/// <param name="Fix">The recommended fix. The first sentence is the action.</param>
 /// <param name="Chain">The evidence, starting with the line to annotate.</param>
 internal sealed record ChangeFinding(
     string RuleId,
@@ -18,16 +18,16 @@ internal sealed record ChangeFinding(
     ImmutableArray<Evidence> Chain
 )
 {
-    /// <summary>The id of the target in the result; null if the target no longer exists.</summary>
+    /// <summary>The ID of the target in the current result, or null if the target no longer exists.</summary>
     public string? TargetId { get; init; }
 
-    /// <summary>Distinguishes the findings of one rule about one node.</summary>
+    /// <summary>A value that distinguishes several findings of one rule about the same node.</summary>
     public string Subject { get; init; } = "";
 
     /// <summary>True if all affected callers have a fallback.</summary>
     public bool IsSoft { get; init; }
 
-    /// <summary>True if a line states the problem, so that no input that is not read can disprove it.</summary>
+    /// <summary>True if a line of the input states the problem directly, so an unread input cannot disprove it.</summary>
     public bool IsExplicit { get; init; }
 
     /// <summary>Creates a finding about a component of the result.</summary>

@@ -1,11 +1,14 @@
 namespace Spof.Analysis.Changes;
 
-/// <summary>Finds what a change breaks, makes unknown or makes less redundant. Other findings cannot show this, because they disappear.</summary>
+/// <summary>
+/// Finds outages, new unknowns and lost redundancy that a change causes. Ordinary findings cannot show these, because such a
+/// change often makes them disappear.
+/// </summary>
 internal static class ChangeFindings
 {
     /// <param name="system">The system after the change.</param>
     /// <param name="before">The state before the change.</param>
-    /// <param name="changes">The changes of the other findings.</param>
+    /// <param name="changes">The changes in the ordinary findings.</param>
     /// <returns>The findings of <see cref="ChangeRules"/>, errors first.</returns>
     public static ImmutableArray<Finding> Find(SystemModel system, Baseline before, IReadOnlyCollection<FindingChange> changes)
     {

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.Changes;
 
-/// <summary>Answers "what does this change make worse?": holds an assessment against what was there before.</summary>
+/// <summary>Compares an assessment with a baseline to find what a change makes worse.</summary>
 public sealed class Comparison
 {
     private readonly Assessment _now;
@@ -34,7 +34,9 @@ public sealed class Comparison
     /// <summary>Compares a result with a baseline.</summary>
     /// <param name="now">The result after the change.</param>
     /// <param name="before">The state before the change.</param>
-    /// <param name="applySettings">Applies the user's severities and accepted risks to the findings about the change; null for none.</param>
+    /// <param name="applySettings">
+    /// Applies the user's severities and accepted risks to the findings about the change; null for none.
+    /// </param>
     /// <returns>
     /// The result with its <see cref="Assessment.Changes"/>, with the findings of <see cref="ChangeRules"/>, and with a mark on
     /// each finding that the baseline has.
@@ -46,9 +48,14 @@ public sealed class Comparison
         return new Comparison(plain, before).Run(applySettings ?? (assessment => assessment));
     }
 
-    /// <summary>Adds the findings that only a change of <c>spof.yml</c> removes or lowers. They no longer count as resolved.</summary>
+    /// <summary>
+    /// Records the findings that disappear or become less severe only because <c>spof.yml</c> changed. They no longer count as
+    /// resolved.
+    /// </summary>
     /// <param name="compared">The result of <see cref="Compare"/>.</param>
-    /// <param name="withEarlierSettings">The result of the same comparison, with the files scanned under the baseline's settings.</param>
+    /// <param name="withEarlierSettings">
+    /// The result of the same comparison, with the files scanned under the baseline's settings.
+    /// </param>
     public static Assessment AddHidden(Assessment compared, Assessment withEarlierSettings)
     {
         var levels = compared.JudgedFindings.ToLookup(f => f.Fingerprint, f => f.Level, StringComparer.Ordinal);
@@ -65,14 +72,14 @@ public sealed class Comparison
         return compared with { Changes = compared.Changes with { Findings = changes, Hidden = hidden } };
     }
 
-    /// <summary>The id of all that answers there, of which an entry point may be some routes.</summary>
+    /// <summary>Returns the ID of an entry point without the '#' suffix that selects some of its routes.</summary>
     private static string WholeOf(string id, ImmutableArray<string> routes) =>
         routes.IsEmpty ? id : id[..Math.Max(0, id.LastIndexOf('#'))];
 
     private static IEnumerable<(string Target, Component Part)> PartsOf(Assessment assessment) =>
         assessment.System.JudgedTargets.SelectMany(t => t.Components.Where(c => c.CanFail), (t, c) => (t.Id, c));
 
-    /// <summary>The worse of reading and writing.</summary>
+    /// <summary>Returns the yearly downtime of each entry point, using the worse of reads and writes.</summary>
     private static Dictionary<(string? Target, string Id), (double? Minutes, bool IsStated)> DowntimesOf(Assessment assessment) =>
         assessment
             .Targets.SelectMany(
@@ -104,7 +111,7 @@ public sealed class Comparison
             .ToHashSet(StringComparer.Ordinal);
         ImmutableArray<Gap> broken = [.. _now.System.Gaps.Where(g => g.IsError).ExceptBy(_before.Broken, g => g.At.Path)];
 
-        // What an unreadable file declares only seems to be removed.
+        // Components declared in an unreadable file would wrongly appear to be removed.
         var ofChange = applySettings(
             _now with
             {
@@ -129,7 +136,6 @@ public sealed class Comparison
             changes.RemoveAll(c => c.Kind is ChangeKind.Uncertain or ChangeKind.Better or ChangeKind.Gone);
         }
 
-        var source = _before.Source;
         return _now with
         {
             Findings =
@@ -148,22 +154,34 @@ public sealed class Comparison
             Changes = new()
             {
                 Findings = [.. changes.OrderBy(c => c.Kind)],
-                Downtimes = source is null
-                    ? []
-                    : [.. Downtimes(source).Distinct().OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)],
-                Parts = source is null ? [] : [.. Parts(source)],
+                Downtimes = [.. GetSortedDowntimeChanges()],
+                Parts = _before.Source is { } source ? [.. Parts(source)] : [],
                 Broken = broken,
-                KnownBefore =
-                    _now.System.Coverage.Missing > source?.System.Coverage.Missing
-                    && _now.System.Coverage.Share < source.System.Coverage.Share
-                        ? source.System.Coverage.Share
-                        : null,
+                KnownBefore = GetBaselineCoverageIfReduced(),
             },
         };
     }
 
+    private IEnumerable<DowntimeChange> GetSortedDowntimeChanges() =>
+        _before.Source is { } source
+            ? Downtimes(source).Distinct().OrderByDescending(d => d.IsWorse).ThenByDescending(d => d.Now - d.Before)
+            : Enumerable.Empty<DowntimeChange>();
+
+    /// <summary>Returns the coverage of the baseline if the change reduced it; otherwise, null.</summary>
+    private double? GetBaselineCoverageIfReduced()
+    {
+        if (_before.Source is not { } source)
+        {
+            return null;
+        }
+
+        var (baseline, current) = (source.System.Coverage, _now.System.Coverage);
+        return current.Missing > baseline.Missing && current.Share < baseline.Share ? baseline.Share : null;
+    }
+
     /// <summary>
-    /// By the fingerprint of each finding, what it was before. Ids hold folders and namespaces: where these have changed, findings are told again by rule and name, if that leaves no choice.
+    /// Maps the fingerprint of each current finding to its baseline finding. Fingerprints change when a folder or namespace is
+    /// renamed, so the remaining findings are matched by rule and name when that is unambiguous.
     /// </summary>
     private Dictionary<string, KnownFinding> Match()
     {
@@ -255,7 +273,7 @@ public sealed class Comparison
             ? []
             : [.. _services[targetId!].Value.GetImpactOfEntryPoints(entryPointIds).Select(s => s.Describe())];
 
-    /// <summary>The entry points that took some of the same requests: by their ids, and where those have changed, by their names.</summary>
+    /// <summary>Returns the baseline entry points that served some of the same requests, matched by ID or else by name.</summary>
     private IEnumerable<KnownEntryPoint> Earlier(string? target, EntryPoint now) =>
         _known[(target, WholeOf(now.Id, now.Routes))]
             .DefaultIfEmpty()

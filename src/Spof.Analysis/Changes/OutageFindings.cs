@@ -26,7 +26,9 @@ internal sealed class OutageFindings
     /// <summary>Returns true if a finding of <see cref="FindAll"/> reports the address.</summary>
     public bool IsReported(AddressState address) => _reported.Contains(address);
 
-    /// <summary>Returns a finding for each analyzed deployment that is gone or no longer analyzed, unless a new one replaces it.</summary>
+    /// <summary>
+    /// Returns a finding for each analyzed deployment that is gone or no longer analyzed, unless a new one replaces it.
+    /// </summary>
     public IEnumerable<ChangeFinding> FindLostDeployments()
     {
         string[] analyzed = [.. _diff.System.JudgedTargets.Where(t => t.Kind != TargetKind.Code).Select(t => t.Id)];
@@ -80,7 +82,7 @@ internal sealed class OutageFindings
     {
         ComponentState[] matches = [.. _diff.FindCurrent(earlier)];
 
-        // A variable that no client reads is no call.
+        // Ignore variables that no client reads, because they are not calls.
         AddressState[] addresses =
         [
             .. earlier
@@ -106,7 +108,7 @@ internal sealed class OutageFindings
         return finding with { IsSoft = isSoft, Chain = [.. finding.Chain, .. addresses.Take(2).SelectMany(a => a.Evidence)] };
     }
 
-    /// <summary>Checks a component that still runs.</summary>
+    /// <summary>Returns a finding if a component still runs but its callers can no longer reach it.</summary>
     private ChangeFinding? FindDisconnection(
         KnownComponent earlier,
         ComponentState current,
@@ -151,7 +153,10 @@ internal sealed class OutageFindings
         return null;
     }
 
-    /// <summary>Checks a component that no longer runs. <paramref name="rest"/> is its project or its declaration with 0 replicas.</summary>
+    /// <summary>
+    /// Returns a finding if a component no longer runs but is still needed. <paramref name="rest"/> is what remains of it: its
+    /// project, or its declaration with 0 replicas.
+    /// </summary>
     private ChangeFinding? FindAbsence(
         KnownComponent earlier,
         ComponentState? rest,
@@ -256,7 +261,7 @@ internal sealed class OutageFindings
                 .IntersectBy(_diff.Before.EntryPoints.Select(e => e.Id), e => e.Id)
                 .FirstOrDefault();
 
-    /// <summary>Checks the entry points that <c>spof.yml</c> still names.</summary>
+    /// <summary>Returns a finding for each entry point that <c>spof.yml</c> still lists but that no longer exists.</summary>
     private IEnumerable<ChangeFinding> FindLostEntryPoints()
     {
         var earlier = _diff.Before.EntryPoints.Select(e => e.Name).ToHashSet(StringComparer.Ordinal);
@@ -293,7 +298,10 @@ internal sealed class OutageFindings
             };
     }
 
-    /// <summary>Checks for a host name that does not exist and resembles a component that has lost its callers or its public route.</summary>
+    /// <summary>
+    /// Returns a finding if a host name does not exist and resembles the name of a component that lost its callers or public
+    /// route.
+    /// </summary>
     private ChangeFinding? FindMisspelling(AddressState address)
     {
         var similar = address.Endpoint.Candidates.Select(address.Target.Find).OfType<ComponentState>();
@@ -312,7 +320,10 @@ internal sealed class OutageFindings
             && (current.Facts.Usage < earlier.Usage || (earlier.IsPublic && !current.Facts.IsPublic));
     }
 
-    /// <summary>A component that seems to be missing may be declared in an input that the change adds and that is not read.</summary>
+    /// <summary>
+    /// Replaces inferred outages with one "unknown" finding when the change adds an unread input, because the components that
+    /// seem to be missing may be declared there.
+    /// </summary>
     private List<ChangeFinding> ReplaceUncertain(List<ChangeFinding> findings)
     {
         if (_diff.NewGap is not { } gap || findings.FindAll(f => !f.IsExplicit) is not [var first, ..] uncertain)

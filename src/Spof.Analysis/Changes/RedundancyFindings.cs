@@ -2,12 +2,12 @@ namespace Spof.Analysis.Changes;
 
 /// <summary>SPOF7072: a change takes redundancy away from a component that an entry point may require.</summary>
 /// <param name="diff">The result and its baseline.</param>
-/// <param name="changes">The changes of the other findings.</param>
+/// <param name="changes">The changes in the ordinary findings.</param>
 internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingChange> changes)
 {
     private const string Fix = "Restore the redundancy, or accept the risk.";
 
-    /// <summary>The new, worse and newly accepted findings about a failure, by each component that fails.</summary>
+    /// <summary>The new, worse and newly accepted failure findings, by failing component.</summary>
     private readonly ILookup<(string? TargetId, string NodeId), FindingChange> _failures = changes
         .Where(c => c is { Kind: <= ChangeKind.Accepted, Now: { IsAboutFailure: true, Nodes.IsEmpty: true } })
         .SelectMany(
@@ -24,7 +24,10 @@ internal sealed class RedundancyFindings(SystemDiff diff, IEnumerable<FindingCha
             .Select(Find)
             .OfType<ChangeFinding>();
 
-    /// <summary>Returns the loss as the predicate of a sentence, and whether it is about placement; null if nothing is lost.</summary>
+    /// <summary>
+    /// Describes the lost redundancy as a sentence predicate, and indicates whether it concerns placement. Returns null if none
+    /// is lost.
+    /// </summary>
     private static (string Text, bool IsPlacement)? DescribeLoss(
         KnownComponent earlier,
         KnownComponent current,

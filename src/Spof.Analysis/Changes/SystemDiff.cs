@@ -25,7 +25,7 @@ internal sealed class SystemDiff
         ];
         NewGap = BaselineBuilder.GetUnreadInputs(system).ExceptBy(before.Unread, g => g.Reason).FirstOrDefault();
 
-        // An address that was required before is not new if it has become optional.
+        // An address is not new if it was required in the baseline and is now optional.
         static KnownAddress[] GetCovered(KnownAddress address) => [address, address with { IsRequired = false }];
     }
 
@@ -41,7 +41,9 @@ internal sealed class SystemDiff
     /// <summary>The unresolved addresses that the baseline does not have under the same caller and text.</summary>
     public ImmutableArray<AddressState> NewAddresses { get; }
 
-    /// <summary>An input that is not read and that the baseline did not have. A component that seems missing may be declared there.</summary>
+    /// <summary>
+    /// An unread input that the baseline did not have. A component that seems to be missing may be declared there.
+    /// </summary>
     public Gap? NewGap { get; }
 
     /// <summary>Returns the name at the end of an id, such as "orders" of <c>k8s:shop/Service/orders</c>.</summary>
@@ -50,19 +52,22 @@ internal sealed class SystemDiff
     /// <summary>Returns true for a resource of Terraform, ARM or CloudFormation.</summary>
     public static bool IsCloudResource(KnownComponent component) => component.Id.Split(':')[0] is "tf" or "arm" or "cfn";
 
-    /// <summary>Returns the id of the component's target if both sides have that target; otherwise an empty text.</summary>
+    /// <summary>Returns the ID of the component's target if both sides have that target; otherwise, an empty string.</summary>
     public string GetScope(KnownComponent component) => _sharedTargets.Contains(component.TargetId) ? component.TargetId : "";
 
-    /// <summary>Returns the components of the result that may be the given one of the baseline, the best match first.</summary>
+    /// <summary>Returns the current components that may correspond to a baseline component, best match first.</summary>
     public IEnumerable<ComponentState> FindCurrent(KnownComponent earlier) =>
         GetKeys(earlier)
             .SelectMany(key => _currentByKey[key])
             .Where(c => c.Facts.TargetId == earlier.TargetId || !_earlierIds.Contains((c.Facts.TargetId, c.Facts.Id)));
 
-    /// <summary>Returns the component of the baseline that the given one was; null for a new component.</summary>
+    /// <summary>Returns the baseline component that corresponds to a current one, or null for a new component.</summary>
     public KnownComponent? FindEarlier(ComponentState current) => _predecessors.GetValueOrDefault(current);
 
-    /// <summary>Gives each component at most one predecessor. A store that is the only one removed of its kind precedes the only one added.</summary>
+    /// <summary>
+    /// Matches each component with at most one baseline component. If exactly one store of a kind is removed and exactly one is
+    /// added, the two are matched.
+    /// </summary>
     private void MatchComponents()
     {
         var matches = Before
@@ -88,8 +93,8 @@ internal sealed class SystemDiff
     }
 
     /// <summary>
-    /// Returns the keys by which a component is recognized, the most specific first. Ids contain namespaces and folders, so the name
-    /// recognizes a component that has moved. The Services and projects recognize one that was renamed.
+    /// Returns the keys used to match a component, most specific first. IDs contain namespaces and folders, so a moved
+    /// component is matched by name. A renamed component is matched by its Services and projects.
     /// </summary>
     private IEnumerable<string> GetKeys(KnownComponent component)
     {

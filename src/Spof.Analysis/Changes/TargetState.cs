@@ -2,10 +2,10 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Changes;
 
-/// <summary>A component with the facts that a baseline keeps about it.</summary>
+/// <summary>A component together with the facts that a baseline records about it.</summary>
 internal sealed record ComponentState(TargetState Target, Component Component, KnownComponent Facts);
 
-/// <summary>An unresolved address with the facts that a baseline keeps about it.</summary>
+/// <summary>An unresolved address together with the facts that a baseline records about it.</summary>
 internal sealed record AddressState(TargetState Target, UnlinkedEndpoint Endpoint, KnownAddress Facts)
 {
     /// <summary>The first label of the host, which is the name of a Service or of a cloud resource.</summary>
@@ -16,7 +16,7 @@ internal sealed record AddressState(TargetState Target, UnlinkedEndpoint Endpoin
         Endpoint.Evidence.Reverse().OrderByDescending(hop => hop.Layer == EvidenceLayer.Config);
 }
 
-/// <summary>Derives the facts that a baseline keeps from the graph of a deployment target.</summary>
+/// <summary>Derives the facts that a baseline records from the graph of a deployment target.</summary>
 internal sealed class TargetState
 {
     private const int OperatorTier = 3;
@@ -75,13 +75,17 @@ internal sealed class TargetState
 
     public ImmutableArray<AddressState> Unresolved { get; }
 
-    /// <summary>Returns the component with the id, or the program or proxy of a route; null if there is none.</summary>
+    /// <summary>
+    /// Returns the component with the ID, or null if there is none. A route ID resolves to its program or proxy.
+    /// </summary>
     public ComponentState? Find(string id) => _states.GetValueOrDefault(Services.GetOwnerId(id));
 
     /// <summary>Returns the dependencies of other components on the given one and on its routes.</summary>
     public IEnumerable<Dependency> GetCalls(string id) => _calls[id];
 
-    /// <summary>Returns true if any chain of dependencies leads to the component from an exposed or declared entry point.</summary>
+    /// <summary>
+    /// Returns true if any chain of dependencies leads to the component from an exposed or declared entry point.
+    /// </summary>
     public bool IsReachedFromOutside(string id) => _reachedFromOutside.Contains(id);
 
     /// <summary>Returns how much the entry points depend on the component, or on the program or proxy of a route.</summary>
@@ -100,18 +104,21 @@ internal sealed class TargetState
 
     private static bool IsExposed(EntryPoint entryPoint) => entryPoint.Kind <= EntryPointKind.PublishedPort;
 
-    /// <summary>Returns true for a Service or a cluster that stands for several workloads.</summary>
+    /// <summary>Returns true for a Service or a cluster that represents several workloads.</summary>
     private static bool IsSharedName(Component component) =>
         component is { PartOf: null, ServedBy: null, Projects.IsEmpty: true }
         && !component.Id.Contains('#', StringComparison.Ordinal);
 
-    /// <summary>Returns the kinds of domain for which the condition holds of the number of instances in the fullest domain.</summary>
+    /// <summary>Returns the kinds of domain (host, zone) whose largest instance count satisfies the condition.</summary>
     private static IEnumerable<FailureClass> FindDomains(Component component, Func<Count, bool> condition) =>
         from placement in component.Placements
         where placement.Kind is DomainKind.Host or DomainKind.Zone
-        where condition(placement.Shares.IsEmpty ? placement.Together : Count.Exactly(placement.Shares.Max(s => s.Instances)))
+        where condition(CountInstancesInFullestDomain(placement))
         orderby placement.Kind
         select placement.Kind == DomainKind.Host ? FailureClass.Host : FailureClass.Zone;
+
+    private static Count CountInstancesInFullestDomain(Placement placement) =>
+        placement.Shares.IsEmpty ? placement.Together : Count.Exactly(placement.Shares.Max(s => s.Instances));
 
     private bool IsProxy(string id) =>
         _components.GetValueOrDefault(Services.GetOwnerId(id))?.Kind

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.Changes;
 
-/// <summary>SPOF7071: a change makes a fact unknown that decides the result.</summary>
+/// <summary>SPOF7071: a change makes a fact unknown on which the result depends.</summary>
 /// <param name="diff">The result and its baseline.</param>
 /// <param name="outages">The outages that were already reported.</param>
 internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
@@ -22,7 +22,9 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
         return found.Count > 0 || hasOutage ? found : [.. FindLostCallers()];
     }
 
-    /// <summary>Removes one item of <paramref name="added"/> for each removed item with the same key. Such a pair is a renaming.</summary>
+    /// <summary>
+    /// Drops one item of <paramref name="added"/> for each removed item with the same key, treating the pair as a rename.
+    /// </summary>
     private static List<T> RemoveRenamed<T, TEarlier, TKey>(
         IEnumerable<T> added,
         List<TEarlier> removed,
@@ -41,7 +43,9 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
     private static string DescribeLink(UnlinkedEndpoint endpoint) =>
         $"Set the address, or add a link in spof.yml. The entry is links: [{{ from: '{endpoint.From}', to: 'host:NAME' }}].";
 
-    /// <summary>A single point of failure that becomes only possible would otherwise count as an improvement.</summary>
+    /// <summary>
+    /// Reports a single point of failure that changed from certain to possible, which would otherwise count as an improvement.
+    /// </summary>
     private static ChangeFinding? FindUncertainty(FindingChange change)
     {
         if (
@@ -72,11 +76,8 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
             .ToLookup(c => diff.FindEarlier(c) is null);
         List<KnownComponent> removed = [.. diff.Before.Components.Where(c => !c.IsRedundancyKnown && !diff.FindCurrent(c).Any())];
         var existing = added[false].Where(c => diff.FindEarlier(c) is { IsRedundancyKnown: true } || IsNewlyRequired(c));
-        foreach (
-            var component in existing.Concat(
-                RemoveRenamed(added[true].Where(IsNewlyRequired), removed, c => c.Facts, c => c.Kind)
-            )
-        )
+        var newComponents = RemoveRenamed(added[true].Where(IsNewlyRequired), removed, c => c.Facts, c => c.Kind);
+        foreach (var component in existing.Concat(newComponents))
         {
             var unknown = DecidingValues.Of([component.Component], []).OfType<Unknown>().First();
             var reason = component.Component.Instances is { Min: null, Reason: { } known } ? known : unknown.Reason;
@@ -90,7 +91,10 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
             component.Facts.Usage == ComponentUsage.Required && diff.FindEarlier(component)?.Usage != ComponentUsage.Required;
     }
 
-    /// <summary>A new reference to an undeclared Secret is common. It counts only if a declared object has gone in exchange.</summary>
+    /// <summary>
+    /// Reports required objects, such as Secrets, that are no longer declared. References to undeclared objects are common, so
+    /// one is reported only if the number of declared objects has dropped.
+    /// </summary>
     private IEnumerable<ChangeFinding> FindMissingObjects(ComponentState current)
     {
         if (
@@ -102,11 +106,10 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
             yield break;
         }
 
-        foreach (
-            var required in (current.Component.RequiredObjects ?? []).Where(o =>
-                !o.IsDeclared && !earlier.MissingObjects.Contains(o.Name)
-            )
-        )
+        var newlyMissing = (current.Component.RequiredObjects ?? []).Where(o =>
+            !o.IsDeclared && !earlier.MissingObjects.Contains(o.Name)
+        );
+        foreach (var required in newlyMissing)
         {
             const string Fix = "Declare it, or accept the change if it is created elsewhere.";
             var problem =
@@ -173,8 +176,8 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
     }
 
     /// <summary>
-    /// A removal looks clean if its callers were never linked to the component. It is doubtful if an unresolved address has a name that
-    /// the change removes, or if the address may be for a store that the change removes without a replacement.
+    /// Reports removals that look safe only because their callers are unresolved: an unresolved address uses a removed host
+    /// name, or may refer to a store that was removed without a replacement.
     /// </summary>
     private IEnumerable<ChangeFinding> FindRemovalsWithUnresolvedCallers()
     {
@@ -244,7 +247,10 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
             [ChangeFinding.CreateEvidence(unknown.At!)]
         );
 
-    /// <summary>A required store that is left without callers has often lost its address by mistake. A retirement or a migration explains it.</summary>
+    /// <summary>
+    /// Reports required stores that no longer have callers, which often means that an address was removed by mistake. Nothing is
+    /// reported if a workload was removed too, or if a store of the same kind was added.
+    /// </summary>
     private IEnumerable<ChangeFinding> FindLostCallers()
     {
         if (diff.Before.Components.Any(c => c.Kind == ComponentKind.Workload && !diff.FindCurrent(c).Any()))
@@ -264,7 +270,10 @@ internal sealed class UnknownFindings(SystemDiff diff, OutageFindings outages)
             select ChangeFinding.Create(ChangeRules.NewUnknown, store, problem, Fix, store.Component.Evidence);
     }
 
-    /// <summary>A variable with an unknown value need not be called. It counts only if it replaces a known dependency.</summary>
+    /// <summary>
+    /// Returns true if the address is probably called. A variable that no known client reads counts only if it replaces a known
+    /// dependency.
+    /// </summary>
     private bool IsCall(AddressState address)
     {
         if (address.Target.Find(address.Endpoint.From) is not { } caller)

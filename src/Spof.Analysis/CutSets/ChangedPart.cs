@@ -4,8 +4,8 @@ using Spof.Text;
 namespace Spof.Analysis.CutSets;
 
 /// <summary>
-/// The part of a target that a change can touch: the changed components, those whose dependencies changed, and all that needs them. What
-/// these need besides is in it as well, as ends whose answers are known; whatever lies below an end stays out.
+/// The subgraph of a target that a change can affect: the changed components, those whose dependencies changed, and all their
+/// dependents. Their other direct dependencies are included as boundary components, whose cut sets are already known.
 /// </summary>
 internal sealed class ChangedPart
 {
@@ -19,25 +19,28 @@ internal sealed class ChangedPart
         Events = EventTable.All(index);
     }
 
-    /// <summary>The part as a target of its own, with the domains numbered as before.</summary>
+    /// <summary>The subgraph as a target of its own. Domains keep their original indexes.</summary>
     public TargetIndex Index { get; }
 
-    /// <summary>For each component, the number that it had before when it is an end, else -1.</summary>
+    /// <summary>For each component, its index in the original target if it is a boundary component; otherwise, -1.</summary>
     public int[] EndBefore { get; }
 
-    /// <summary>For each entry point of the part, its position among those of the whole target.</summary>
+    /// <summary>For each entry point of the subgraph, its index in the original target.</summary>
     public int[] EntryPoints { get; }
 
-    /// <summary>By universe.</summary>
+    /// <summary>The event table for each <see cref="Universe"/>.</summary>
     public EventTable[] Events { get; }
 
-    /// <summary>One mode of the part, read favourably.</summary>
+    /// <summary>Returns the function graph of the subgraph for one mode, with optimistic assumptions about unknowns.</summary>
     public FunctionGraph Graph(Mode mode) =>
         _graphs.GetOrAdd(mode, _ => FunctionGraphBuilder.Build(Index, mode, Reading.Favourable));
 
-    /// <param name="before">The target as it was solved.</param>
-    /// <param name="changed">The same with other components or dependencies. What is the same object in both has not changed.</param>
-    /// <returns>Null when the change may touch everything: there are other components, names, domains or entry points.</returns>
+    /// <summary>Determines the subgraph that a change affects.</summary>
+    /// <param name="before">The original target.</param>
+    /// <param name="changed">The changed target. Components and dependencies are compared by reference.</param>
+    /// <returns>
+    /// Null when the change may affect everything, because the components, IDs, domains or entry points differ.
+    /// </returns>
     public static ChangedPart? Between(NeedIndex before, DeploymentTarget changed)
     {
         var index = before.Index;
@@ -89,7 +92,9 @@ internal sealed class ChangedPart
         );
     }
 
-    /// <summary>By number; null when names changed, or a component lies in a domain that nobody knew.</summary>
+    /// <summary>
+    /// Returns the changed components by index, or null if IDs changed or a component is placed in a new domain.
+    /// </summary>
     private static Dictionary<int, Component>? ChangedComponents(TargetIndex index, DeploymentTarget changed)
     {
         var before = index.Target.Components;
@@ -117,7 +122,7 @@ internal sealed class ChangedPart
         return components;
     }
 
-    /// <summary>Positions at which the two do not hold the same object.</summary>
+    /// <summary>Returns the indexes at which the arrays do not contain the same object.</summary>
     private static List<int> Differences<T>(ImmutableArray<T> before, ImmutableArray<T> after)
         where T : class
     {
@@ -133,7 +138,10 @@ internal sealed class ChangedPart
         return differences;
     }
 
-    /// <summary>These and all that needs them. Who needs something only since the change has changed dependencies, and is among these.</summary>
+    /// <summary>
+    /// Returns the changed components and all their transitive dependents. The original graph is sufficient, because a component
+    /// with a new dependency is already among the changed ones.
+    /// </summary>
     private static HashSet<int> Touched(NeedIndex before, IEnumerable<int> changed)
     {
         var touched = changed.Where(c => c >= 0).ToHashSet();

@@ -8,7 +8,7 @@ internal interface IChildSet<TSelf>
 {
     int Count { get; }
 
-    /// <summary>Adds a child to this set. A set that was copied before must not be changed any more.</summary>
+    /// <summary>Adds a child to this set. Do not modify a set after it has been copied.</summary>
     void Add(int child);
 
     TSelf Union(TSelf other);
@@ -16,7 +16,7 @@ internal interface IChildSet<TSelf>
     bool IsSameAs(TSelf other);
 }
 
-/// <summary>For gates of up to 64 children.</summary>
+/// <summary>A child set for gates with up to 64 children.</summary>
 internal struct SmallChildSet : IChildSet<SmallChildSet>
 {
     public const int Capacity = 64;
@@ -31,7 +31,7 @@ internal struct SmallChildSet : IChildSet<SmallChildSet>
     public readonly bool IsSameAs(SmallChildSet other) => _bits == other._bits;
 }
 
-/// <summary>For gates of any size.</summary>
+/// <summary>A child set for gates with any number of children.</summary>
 internal struct LargeChildSet : IChildSet<LargeChildSet>
 {
     private BigInteger _bits;

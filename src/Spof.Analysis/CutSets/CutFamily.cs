@@ -1,11 +1,11 @@
 namespace Spof.Analysis.CutSets;
 
 /// <summary>
-/// The minimal cut sets of order 1 and 2 of one function. An event is a number; a pair is two of them packed, the smaller one in
-/// the high half. A pair of an event with itself means that two interchangeable instances are lost.
+/// The minimal cut sets of order 1 and 2 of one function. An event is an integer. A pair packs two events into a long, with the
+/// smaller one in the high half. An event paired with itself means that two interchangeable instances fail.
 /// </summary>
-/// <param name="Singles">Ascending.</param>
-/// <param name="Pairs">Ascending; none holds an event of <paramref name="Singles"/>.</param>
+/// <param name="Singles">The cut sets of order 1, in ascending order.</param>
+/// <param name="Pairs">The cut sets of order 2, in ascending order. None contains an event of <paramref name="Singles"/>.</param>
 internal sealed record CutFamily(int[] Singles, long[] Pairs)
 {
     public static CutFamily Empty { get; } = new([], []);
@@ -20,6 +20,6 @@ internal sealed record CutFamily(int[] Singles, long[] Pairs)
 
     public bool HasPair(long pair) => Array.BinarySearch(Pairs, pair) >= 0;
 
-    /// <summary>True when losing this pair brings the function down, by itself or because one of the two does.</summary>
+    /// <summary>Returns true if the pair, or either of its events alone, takes the function down.</summary>
     public bool IsCutBy(long pair) => HasSingle(First(pair)) || HasSingle(Second(pair)) || HasPair(pair);
 }

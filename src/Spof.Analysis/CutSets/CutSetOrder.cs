@@ -1,6 +1,6 @@
 namespace Spof.Analysis.CutSets;
 
-/// <summary>Smallest first, then by class and node: the order in which cut sets are written.</summary>
+/// <summary>Sorts cut sets for output: by size, then by failure class and node.</summary>
 internal sealed class CutSetOrder : IComparer<CutSet>
 {
     public static CutSetOrder Instance { get; } = new();
@@ -17,16 +17,21 @@ internal sealed class CutSetOrder : IComparer<CutSet>
         {
             return byNode;
         }
-        // The primary comes before the instances that follow it.
+        // The primary sorts before its replicas.
         var byRole = (a.Role is null).CompareTo(b.Role is null);
         return byRole != 0 ? byRole : a.Count.CompareTo(b.Count);
     }
 
     public int Compare(CutSet? x, CutSet? y)
     {
-        if (x is null || y is null)
+        if (x is null)
         {
-            return (x is null ? 0 : 1) - (y is null ? 0 : 1);
+            return y is null ? 0 : -1;
+        }
+
+        if (y is null)
+        {
+            return 1;
         }
 
         if (x.Order != y.Order)

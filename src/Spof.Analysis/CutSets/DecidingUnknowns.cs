@@ -2,14 +2,16 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.CutSets;
 
-/// <summary>Names the unknown values that possible cut sets hang on. Many hang on the same ones, which are made once.</summary>
+/// <summary>
+/// Finds the unknown values on which possible cut sets depend. Results are cached, because many sets share them.
+/// </summary>
 internal sealed class DecidingUnknowns(TargetIndex index)
 {
     private readonly Dictionary<(int Component, bool WithPlaces), ImmutableArray<Unknown>> _ofComponents = [];
     private readonly Dictionary<(int Dependency, bool IsBackground), ImmutableArray<Unknown>> _ofDependencies = [];
 
-    /// <param name="number">The component.</param>
-    /// <param name="universe">What is lost: where its instances lie counts only where that is a domain.</param>
+    /// <param name="number">The index of the component.</param>
+    /// <param name="universe">The kind of failure. Unknown placements matter only for host, zone and region failures.</param>
     public ImmutableArray<Unknown> OfComponent(int number, Universe universe)
     {
         var key = (number, WithPlaces: universe != Universe.Instances);
@@ -18,8 +20,10 @@ internal sealed class DecidingUnknowns(TargetIndex index)
             : _ofComponents[key] = [.. InComponent(index.Components[number], key.WithPlaces)];
     }
 
-    /// <param name="number">The dependency.</param>
-    /// <param name="isBackground">True where it counts only if the entry point is there for the background work of the caller.</param>
+    /// <param name="number">The index of the dependency.</param>
+    /// <param name="isBackground">
+    /// True if the dependency matters only when the entry point includes the caller's background work.
+    /// </param>
     public ImmutableArray<Unknown> OfDependency(int number, bool isBackground) =>
         _ofDependencies.TryGetValue((number, isBackground), out var known)
             ? known
@@ -97,7 +101,7 @@ internal sealed class DecidingUnknowns(TargetIndex index)
 
     private static Unknown Stated(Component component, string what, string? reason)
     {
-        // The reader of the manifest knows better why, and where the value would stand.
+        // Prefer the unknown recorded by the manifest reader, which has a more precise reason and location.
         var stated = component.Unknowns.FirstOrDefault(u => u.What == what || u.Reason == reason)
             ?? new Unknown(what, reason ?? "the scanned files do not set it", component.Evidence.FirstOrDefault()?.At);
         return stated with { What = $"{stated.What} of '{component.Name}'" };

@@ -3,8 +3,8 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.CutSets;
 
 /// <summary>
-/// What can be lost in one question. Failure classes are asked apart, because their remedies differ: instances together with third
-/// parties, hosts, zones, regions.
+/// A group of failure events that are analyzed together. The groups are analyzed separately because their fixes differ.
+/// Third parties belong to <see cref="Instances"/>.
 /// </summary>
 internal enum Universe
 {
@@ -14,7 +14,9 @@ internal enum Universe
     Regions,
 }
 
-/// <summary>The events of one universe, numbered. Does not depend on mode or reading.</summary>
+/// <summary>
+/// Numbers the failure events of one <see cref="Universe"/>. The numbering is the same for all modes and assumptions.
+/// </summary>
 internal sealed class EventTable
 {
     private readonly List<FailureEvent> _events = [];
@@ -26,30 +28,32 @@ internal sealed class EventTable
 
     public int Count => _events.Count;
 
-    /// <summary>Number of named domains; the events from here on are unnamed domains of one component each.</summary>
+    /// <summary>The number of named domains. Each event from this index on is an unnamed domain of one component.</summary>
     public int NamedCount { get; private init; }
 
-    /// <summary>For universes of domains, their kind.</summary>
+    /// <summary>The kind of domain that fails. Not meaningful for instance failures.</summary>
     public DomainKind DomainKind => KindOf(ClassOf(Universe));
 
     public FailureEvent this[int e] => _events[e];
 
-    /// <summary>The component of an instance event or of an unnamed domain, the number of a named domain.</summary>
+    /// <summary>Returns the component index of an instance or unnamed-domain event, or the index of a named domain.</summary>
     public int PlaceOf(int e) => _places[e];
 
     /// <summary>
-    /// Event of losing one of the component's instances; of losing the primary when one is told apart, then the event of losing one
-    /// of the others is the next number. -1 when the component cannot be lost.
+    /// For each component, the event that one instance fails, or -1 if it cannot fail. For a component with a primary, this is
+    /// the failure of the primary, and the next event is the failure of a replica.
     /// </summary>
     public int[] InstanceEvent { get; private init; } = [];
 
-    /// <summary>Event of each named domain of this universe's kind; -1 for domains of other kinds.</summary>
+    /// <summary>For each named domain, its failure event, or -1 if the domain is of another kind.</summary>
     public int[] DomainEvent { get; private init; } = [];
 
-    /// <summary>Event of the unnamed domain that may hold several instances of a component.</summary>
+    /// <summary>
+    /// For each component, the failure event of an unnamed domain that may hold several of its instances, or -1.
+    /// </summary>
     public int[] UnnamedEvent { get; private init; } = [];
 
-    /// <summary>One table for each universe, in their order.</summary>
+    /// <summary>Creates one table for each <see cref="Universe"/> value, in enum order.</summary>
     public static EventTable[] All(TargetIndex index) =>
         [
             ForInstances(index),
@@ -122,10 +126,13 @@ internal sealed class EventTable
         return table;
     }
 
-    /// <summary>Events below this number take part in sets of two. An unnamed domain stands for its component alone and is asked about alone.</summary>
+    /// <summary>
+    /// The number of events, from the start of the table, that can be part of a double failure. Unnamed domains are analyzed only
+    /// as single failures.
+    /// </summary>
     public int PairedCount => Universe == Universe.Instances ? Count : NamedCount;
 
-    /// <summary>Kind of the domains of this failure class.</summary>
+    /// <summary>Returns the kind of domain that fails in a failure class.</summary>
     public static DomainKind KindOf(FailureClass failureClass) =>
         failureClass switch
         {

@@ -3,8 +3,8 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.CutSets;
 
 /// <summary>
-/// Shows how a loss travels to an entry point, by following it forward through the solved graph. Answers for many entry points that
-/// the same loss stops cost one walk.
+/// Explains how a failure reaches an entry point by propagating it through the solved graph. One propagation serves all entry
+/// points that the failure takes down.
 /// </summary>
 internal sealed class Explainer
 {
@@ -28,7 +28,7 @@ internal sealed class Explainer
         _leaves = new LeafIndex?[events.Length];
     }
 
-    /// <summary>Chooses the loss that the next questions are about.</summary>
+    /// <summary>Propagates a failure. Subsequent queries refer to this failure.</summary>
     public void Lose(Universe universe, Loss loss)
     {
         (_universe, _loss) = (universe, loss);
@@ -36,7 +36,7 @@ internal sealed class Explainer
         _propagation.Run(leaves.DownBy(loss));
     }
 
-    /// <summary>Component ids from one that is lost up to that of the entry point.</summary>
+    /// <summary>Returns the component IDs on the path from a failed component to the entry point.</summary>
     public ImmutableArray<string> Witness(int entryPoint)
     {
         var graph = _solution.Graph;
@@ -46,7 +46,7 @@ internal sealed class Explainer
         ];
     }
 
-    /// <summary>What would have to be known to tell whether the loss really stops the entry point.</summary>
+    /// <summary>Returns the unknown values that determine whether the failure takes down the entry point.</summary>
     public ImmutableArray<Unknown> Unknowns(int entryPoint)
     {
         var graph = _solution.Graph;
@@ -75,7 +75,7 @@ internal sealed class Explainer
                 continue;
             }
 
-            // Only children that fell earlier have brought the gate down.
+            // Only children that failed in an earlier round caused the gate to fail.
             foreach (var child in graph.GateChildren(~need))
             {
                 if (_propagation.IsDown(child) && _propagation.RoundOf(child) < _propagation.RoundOf(function))

@@ -3,11 +3,12 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.CutSets;
 
-/// <summary>
-/// Minimal cut sets of order 1 and 2 of the asked functions, exactly: families are kept, bottom-up, for the asked functions and for
-/// the children of gates only; between those, needs are plain unions and are collected by one walk. Cycles without gates fall out
-/// of the walk; a cycle through a gate is repeated from nothing until it changes no more, which gives the least fixpoint of "down".
-/// </summary>
+/// <summary>Computes the exact minimal cut sets of order 1 and 2 of the requested functions.</summary>
+/// <remarks>
+/// The cut sets of a function are called its family. Families are computed bottom-up and stored for the requested functions and
+/// the children of gates. Between those, hard dependencies are plain unions that one traversal collects, which also handles
+/// cycles without gates. A cycle through a gate is iterated from empty families to the least fixpoint.
+/// </remarks>
 internal sealed class FamilySolver
 {
     private const int NotKept = -1;
@@ -20,7 +21,7 @@ internal sealed class FamilySolver
     private readonly GateFamily<SmallChildSet> _gate;
     private readonly Lazy<GateFamily<LargeChildSet>> _largeGate;
 
-    // Family of each vertex, as a row; row 0 is the empty one. A function whose family is not kept is walked through.
+    // The family of each vertex is a row of this table, and row 0 is empty. Functions without a row are traversed instead.
     private readonly FamilyTable _families = new();
     private readonly int[] _row;
     private readonly int[] _seenFunction;
@@ -61,15 +62,16 @@ internal sealed class FamilySolver
         _seenEvent = new int[eventCount];
     }
 
-    /// <param name="graph">What is down because of what.</param>
-    /// <param name="order">Order of the graph below the asked functions.</param>
-    /// <param name="asked">Functions; -1 for none.</param>
-    /// <param name="leaves">For each function, what brings it down by itself.</param>
-    /// <param name="eventCount">Number of events.</param>
-    /// <param name="pairedEvents">Events below this number take part in sets of two.</param>
-    /// <param name="maxOrder">1 or 2.</param>
-    /// <param name="cancellation">Ends the work early.</param>
-    /// <returns>The families of <paramref name="asked"/>, in its order; empty for -1.</returns>
+    /// <summary>Returns the minimal cut sets of the requested functions.</summary>
+    /// <param name="graph">The dependency graph.</param>
+    /// <param name="order">The evaluation order of the graph below the requested functions.</param>
+    /// <param name="asked">The requested functions. An element may be -1 for no function.</param>
+    /// <param name="leaves">For each function, the cut sets that take it down regardless of its dependencies.</param>
+    /// <param name="eventCount">The number of events.</param>
+    /// <param name="pairedEvents">The number of leading events that can be part of a double failure.</param>
+    /// <param name="maxOrder">The largest cut set size: 1 or 2.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
+    /// <returns>One family for each element of <paramref name="asked"/>, in the same order. The family for -1 is empty.</returns>
     public static CutFamily[] Solve(
         MonotoneGraph graph,
         EvaluationOrder order,
@@ -85,7 +87,9 @@ internal sealed class FamilySolver
         return Array.ConvertAll(asked, solver.FamilyOfFunction);
     }
 
-    /// <summary>The same for whoever has further questions: all functions that the order holds can be asked about.</summary>
+    /// <summary>
+    /// Solves the graph and returns the solver, which can then be queried for any function in the evaluation order.
+    /// </summary>
     public static FamilySolver Keep(
         MonotoneGraph graph,
         EvaluationOrder order,
@@ -106,7 +110,7 @@ internal sealed class FamilySolver
         return solver;
     }
 
-    /// <summary>The family of a function; empty for -1.</summary>
+    /// <summary>Returns the minimal cut sets of a function, or an empty family for -1.</summary>
     public CutFamily FamilyOfFunction(int function)
     {
         if (function < 0 || _row[function] == 0)
@@ -165,7 +169,7 @@ internal sealed class FamilySolver
                 continue;
             }
 
-            // Without a gate, one walk around the cycle finds everything.
+            // Without a gate, one traversal of the cycle finds all cut sets.
             var place = members.ContainsAnyInRange(_graph.FunctionCount, int.MaxValue) ? Place.OnCycleWithGate : Place.OnCycle;
             while (UpdateAll(members, place)) { }
         }
@@ -223,7 +227,9 @@ internal sealed class FamilySolver
         return isRepeated;
     }
 
-    /// <summary>True when the family is surely so small that it is better kept than collected again for each user.</summary>
+    /// <summary>
+    /// Returns true when the family is small enough that storing it is cheaper than collecting it for each dependent.
+    /// </summary>
     private bool IsSmall(int function)
     {
         var size = 0;
@@ -266,7 +272,7 @@ internal sealed class FamilySolver
         }
     }
 
-    /// <summary>Unites everything that the function reaches by plain needs, down to functions that are solved already.</summary>
+    /// <summary>Collects the cut sets of everything reachable through hard dependencies, stopping at solved functions.</summary>
     private void Walk(int start, bool isOnCycle)
     {
         _walk++;
@@ -284,7 +290,7 @@ internal sealed class FamilySolver
 
             foreach (var child in _graph.Needs(function))
             {
-                // What lies on the same cycle is not solved yet.
+                // Functions on the same cycle are not solved yet.
                 if (_row[child] != NotKept && !(isOnCycle && _order.GroupOf[child] == _order.GroupOf[start]))
                 {
                     Unite(_families, _row[child]);
@@ -317,7 +323,7 @@ internal sealed class FamilySolver
         _pairs.AddRange(table.Pairs(row));
     }
 
-    /// <summary>Leaves the pairs that hold no single cut set, each once and in order.</summary>
+    /// <summary>Removes pairs that contain a single-event cut set, then sorts the rest and removes duplicates.</summary>
     private void Minimise()
     {
         var kept = 0;

@@ -1,9 +1,9 @@
 namespace Spof.Analysis.CutSets;
 
-/// <summary>Many families of minimal cut sets of order 1 and 2, one behind the other in flat arrays. Rows are only ever added.</summary>
+/// <summary>An append-only table in flat arrays. Each row holds one family of minimal cut sets of order 1 and 2.</summary>
 internal sealed class FamilyTable
 {
-    // Where the singles and the pairs of each row end; those of row i stand at i + 1.
+    // The end offsets of each row's singles and pairs. The offsets of row i are at index i + 1.
     private (int Singles, int Pairs)[] _ends = new (int, int)[64];
     private int[] _singles = new int[64];
     private long[] _pairs = new long[64];
@@ -18,7 +18,7 @@ internal sealed class FamilyTable
 
     public int Size(int row) => _ends[row + 1].Singles - _ends[row].Singles + _ends[row + 1].Pairs - _ends[row].Pairs;
 
-    /// <returns>The number of the new row.</returns>
+    /// <returns>The index of the new row.</returns>
     public int AddFamily(ReadOnlySpan<int> singles, ReadOnlySpan<long> pairs)
     {
         var row = Count++;
@@ -31,18 +31,21 @@ internal sealed class FamilyTable
         return row;
     }
 
-    /// <summary>True when this loss brings down what the row belongs to. The row must be sorted.</summary>
+    /// <summary>Returns true if the failure contains one of the row's cut sets. The row must be sorted.</summary>
     public bool IsCutBy(int row, Loss loss)
     {
         var singles = Singles(row);
-        return singles.BinarySearch(loss.First) >= 0
-            || (
-                !loss.IsSingle
-                && (
-                    singles.BinarySearch(loss.Second) >= 0
-                    || Pairs(row).BinarySearch(CutFamily.Pair(loss.First, loss.Second)) >= 0
-                )
-            );
+        if (singles.BinarySearch(loss.First) >= 0)
+        {
+            return true;
+        }
+
+        if (loss.IsSingle)
+        {
+            return false;
+        }
+
+        return singles.BinarySearch(loss.Second) >= 0 || Pairs(row).BinarySearch(CutFamily.Pair(loss.First, loss.Second)) >= 0;
     }
 
     public bool HasSameRowsAs(FamilyTable other) =>

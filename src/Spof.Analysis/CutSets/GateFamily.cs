@@ -2,18 +2,18 @@ using System.Runtime.InteropServices;
 
 namespace Spof.Analysis.CutSets;
 
-/// <summary>
-/// The family of a gate: it is down when at least <c>threshold</c> of its children are. A set of order k of the gate only ever needs
-/// child sets of order k, so keeping two orders per child loses nothing. Events that bring down the same children form one class, and
-/// classes are compared instead of events.
-/// </summary>
-/// <typeparam name="TSet">Holds as many children as the gates have.</typeparam>
-/// <param name="eventCount">Number of events.</param>
-/// <param name="pairedEvents">Events below this number take part in sets of two.</param>
+/// <summary>Computes the cut sets of a gate that fails when at least a threshold number of its children fail.</summary>
+/// <remarks>
+/// A cut set of order k of the gate uses only child cut sets up to order k, so limiting children to order 2 is exact. Events that
+/// fail the same children form an equivalence class, and classes are compared instead of individual events.
+/// </remarks>
+/// <typeparam name="TSet">A set type that is large enough for the children of the gates.</typeparam>
+/// <param name="eventCount">The number of events.</param>
+/// <param name="pairedEvents">The number of leading events that can be part of a double failure.</param>
 internal sealed class GateFamily<TSet>(int eventCount, int pairedEvents)
     where TSet : struct, IChildSet<TSet>
 {
-    // Children that each event brings down.
+    // For each event, the children that it fails.
     private readonly TSet[] _hits = new TSet[eventCount];
     private readonly List<int> _touched = [];
     private readonly List<EventClass> _classes = [];
@@ -21,13 +21,14 @@ internal sealed class GateFamily<TSet>(int eventCount, int pairedEvents)
     private long[] _childPairs = new long[16];
     private int[] _childOfPair = new int[16];
 
-    /// <param name="families">Holds the families of the children.</param>
-    /// <param name="children">Row of each child.</param>
-    /// <param name="threshold">Number of children that must be down.</param>
-    /// <param name="maxOrder">1 or 2.</param>
-    /// <param name="singles">Is given the sets of order 1, in no order.</param>
-    /// <param name="pairs">Is given the sets of order 2, in no order, each once.</param>
-    /// <param name="cancellation">Ends the work early.</param>
+    /// <summary>Combines the cut sets of the children into the cut sets of the gate.</summary>
+    /// <param name="families">The table that contains the cut sets of the children.</param>
+    /// <param name="children">The table row of each child.</param>
+    /// <param name="threshold">The number of children that must fail.</param>
+    /// <param name="maxOrder">The largest cut set size: 1 or 2.</param>
+    /// <param name="singles">Receives the cut sets of order 1, unsorted.</param>
+    /// <param name="pairs">Receives the distinct cut sets of order 2, unsorted.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
     public void Combine(
         FamilyTable families,
         ReadOnlySpan<int> children,
@@ -72,7 +73,7 @@ internal sealed class GateFamily<TSet>(int eventCount, int pairedEvents)
         _touched.Clear();
     }
 
-    /// <returns>The most children that an event which is no result by itself brings down.</returns>
+    /// <returns>The largest number of children that fail from one event that is not itself a cut set of the gate.</returns>
     private int Collect(FamilyTable families, ReadOnlySpan<int> children, int threshold, List<int> singles)
     {
         for (var i = 0; i < children.Length; i++)
@@ -105,10 +106,10 @@ internal sealed class GateFamily<TSet>(int eventCount, int pairedEvents)
         return most;
     }
 
-    /// <summary>Pairs of events that each bring some children down.</summary>
+    /// <summary>Adds the pairs of events that each fail some children and together reach the threshold.</summary>
     private void PairSingles(int threshold, List<long> pairs, CancellationToken cancellation)
     {
-        // The members of a class are chained by their positions among the touched events.
+        // The members of a class form a linked list of indexes into the relevant events.
         _classes.Clear();
         CollectionsMarshal.SetCount(_next, _touched.Count);
         for (var i = 0; i < _touched.Count; i++)
@@ -160,7 +161,7 @@ internal sealed class GateFamily<TSet>(int eventCount, int pairedEvents)
         }
     }
 
-    /// <summary>Pairs that some child has, and that are no result yet.</summary>
+    /// <summary>Adds the order-2 cut sets of children that also fail the gate and have not been found yet.</summary>
     private void PairsOfChildren(FamilyTable families, ReadOnlySpan<int> children, int threshold, int withPairs, List<long> pairs)
     {
         var count = 0;
@@ -168,7 +169,7 @@ internal sealed class GateFamily<TSet>(int eventCount, int pairedEvents)
         {
             foreach (var pair in families.Pairs(children[i]))
             {
-                // Where the two do it one by one, the pair is found already, or one of them alone is enough.
+                // If the two events reach the threshold through single-event cut sets, the pair is already found or not minimal.
                 var single = _hits[CutFamily.First(pair)].Union(_hits[CutFamily.Second(pair)]).Count;
                 if (single >= threshold || single + withPairs < threshold)
                 {

@@ -3,8 +3,8 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.CutSets;
 
 /// <summary>
-/// Two domains that together hold a listed set of instances say nothing new: whoever keeps those instances alive keeps the entry
-/// point alive. A pair of domains takes part only where no listed set of instances or third parties implies it.
+/// Detects double failures of domains that are redundant in the report, because the two domains contain a cut set of instances
+/// or third parties that is already listed.
 /// </summary>
 internal sealed class ImpliedPairs
 {

@@ -3,8 +3,8 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.CutSets;
 
 /// <summary>
-/// The cut sets of order 1 and 2 for one mode and failure class, read favourably, kept so that a changed target is solved in no more than
-/// the part that the change can touch. An end of that part has the family that it had before, whatever lies below it.
+/// Caches the certain cut sets of order 1 and 2 for one mode and failure scope, so that only the affected subgraph of a changed
+/// target is solved again. Boundary components of that subgraph reuse their cached cut sets.
 /// </summary>
 internal sealed class KeptCutSets
 {
@@ -13,10 +13,10 @@ internal sealed class KeptCutSets
     private readonly EventTable _events;
     private readonly FamilySolver _solver;
 
-    /// <param name="graph">One mode of the target.</param>
-    /// <param name="order">Order of the whole graph.</param>
-    /// <param name="events">What can be lost.</param>
-    /// <param name="cancellation">Ends the work early.</param>
+    /// <param name="graph">The function graph of the target for one mode.</param>
+    /// <param name="order">The evaluation order of the whole graph.</param>
+    /// <param name="events">The failure events.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
     public KeptCutSets(FunctionGraph graph, EvaluationOrder order, EventTable events, CancellationToken cancellation)
     {
         _graph = graph;
@@ -35,10 +35,12 @@ internal sealed class KeptCutSets
         Families = [.. asked.Select(_solver.FamilyOfFunction)];
     }
 
-    /// <summary>By entry point.</summary>
+    /// <summary>The cut sets of each entry point of the unchanged target.</summary>
     public CutFamily[] Families { get; }
 
-    /// <summary>The families of the entry points of a changed part. Events that it has by itself are numbered after those of the target.</summary>
+    /// <summary>
+    /// Returns the cut sets of a subgraph's entry points. Its own events are numbered after those of the target.
+    /// </summary>
     public CutFamily[] After(ChangedPart part, CancellationToken cancellation)
     {
         var graph = part.Graph(_graph.Mode);
@@ -57,10 +59,10 @@ internal sealed class KeptCutSets
         );
     }
 
-    /// <summary>What is lost, by its number in the families of the target.</summary>
+    /// <summary>Returns the failure for an event number in the cut sets of the unchanged target.</summary>
     public FailureEvent Event(int e) => _events[e];
 
-    /// <summary>The same in the families of a changed part.</summary>
+    /// <summary>Returns the failure for an event number in the cut sets of a changed subgraph.</summary>
     public FailureEvent Event(int e, ChangedPart part)
     {
         var own = part.Events[(int)_events.Universe];
@@ -89,7 +91,7 @@ internal sealed class KeptCutSets
 
         return leaves;
 
-        // Named domains have the numbers that they had.
+        // Named domains keep their original event numbers.
         int Moved(int e) => e < events.NamedCount ? e : e - events.NamedCount + _events.Count;
     }
 }

@@ -2,7 +2,10 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.CutSets;
 
-/// <summary>What brings a function down by itself: losses of the component's own instances, or of the domains that hold them.</summary>
+/// <summary>
+/// Computes the cut sets that take down a function directly: failures of its component's instances, or of the domains that
+/// contain them.
+/// </summary>
 internal static class LeafFamilies
 {
     /// <returns>One sorted row for each function.</returns>
@@ -41,7 +44,7 @@ internal static class LeafFamilies
             return;
         }
 
-        // Without a primary that is told apart, all instances are one event.
+        // Without a distinct primary, all instances share one event.
         var standby = redundancy.HasPrimary ? first + 1 : first;
         switch (redundancy.Threshold, redundancy.Instances)
         {
@@ -111,8 +114,8 @@ internal static class LeafFamilies
     }
 
     /// <summary>
-    /// Instances that a domain must hold for its loss to bring the function down. Which domain holds the primary is not known:
-    /// favourably it is only lost with all instances, unfavourably with any of them.
+    /// Returns the number of instances that a domain must contain for its failure to take the function down. The domain of the
+    /// primary is unknown: optimistically the primary fails only with all instances, and pessimistically with any one.
     /// </summary>
     public static int DomainThreshold(FunctionGraph graph, int function)
     {
@@ -126,8 +129,8 @@ internal static class LeafFamilies
     }
 
     /// <summary>
-    /// True when one domain that no input names holds so many instances that its loss brings the function down. Where a single
-    /// instance does so already, its host and zone say nothing more.
+    /// Returns true when one unnamed domain may contain enough instances to take the function down. Returns false when a single
+    /// instance is already enough, because its host and zone then add no information.
     /// </summary>
     public static bool MayShareUnnamed(FunctionGraph graph, DomainKind kind, int function)
     {
@@ -138,11 +141,13 @@ internal static class LeafFamilies
             && InOneUnnamed(graph, component, kind) >= redundancy.Threshold;
     }
 
-    /// <summary>True for a name or cluster, which has no instances of its own, where one domain may hold too many of the workloads behind it.</summary>
+    /// <summary>
+    /// Returns true for a Service or cluster without instances of its own when one domain may contain too many of its workloads.
+    /// </summary>
     public static bool MembersMayShare(FunctionGraph graph, int component, DomainKind kind) =>
         graph.Index.Components[component].Placements is [{ IsOfMembers: true }] && InOneUnnamed(graph, component, kind) > 1;
 
-    /// <summary>Instances of a component that one domain of this kind which no input names may hold; 0 where each one is named.</summary>
+    /// <summary>Returns how many instances of a component may share one unnamed domain, or 0 if all domains are named.</summary>
     public static int InOneUnnamed(FunctionGraph graph, int component, DomainKind kind)
     {
         var most = 0;

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.CutSets;
 
-/// <summary>From an event to the functions that it brings down by itself, or together with one more.</summary>
+/// <summary>Maps each event to the functions that it takes down directly, alone or together with one other event.</summary>
 internal sealed class LeafIndex
 {
     private readonly FamilyTable _leaves;
@@ -40,7 +40,7 @@ internal sealed class LeafIndex
         _functions = [.. uses.Select(u => u.Function)];
     }
 
-    /// <summary>Functions whose own instances are lost so far that they are down; a function may come twice.</summary>
+    /// <summary>Returns the functions that the failure takes down directly. A function may be returned twice.</summary>
     public IEnumerable<int> DownBy(Loss loss) =>
         Using(loss.First).Concat(loss.IsSingle ? [] : Using(loss.Second)).Where(f => _leaves.IsCutBy(f, loss));
 

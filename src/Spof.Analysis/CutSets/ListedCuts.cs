@@ -2,15 +2,15 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.CutSets;
 
-/// <summary>A cut set before it is explained.</summary>
+/// <summary>A cut set that is selected for the report and has no explanation yet.</summary>
 internal readonly record struct ListedCut(Universe Universe, Loss Loss, Verdict Verdict);
 
-/// <summary>Which of the minimal cut sets are listed for each entry point and mode, and how sure they are.</summary>
+/// <summary>Selects the minimal cut sets to report for each entry point and mode, and marks them certain or possible.</summary>
 internal sealed class ListedCuts(EventTable[] events, Dictionary<Mode, SolvedMode> solutions)
 {
     /// <summary>
-    /// What is down in both readings is certain. What is down only in the unfavourable one is possible, and is listed when no
-    /// smaller set is down in that reading.
+    /// Returns the cut sets to report. A set that holds under optimistic assumptions is certain. A set that holds only under
+    /// pessimistic assumptions is possible, and is reported if it is minimal under those assumptions.
     /// </summary>
     public List<ListedCut> ListCuts(Mode mode, int entryPoint)
     {
@@ -80,7 +80,7 @@ internal sealed class ListedCuts(EventTable[] events, Dictionary<Mode, SolvedMod
         }
     }
 
-    // What stops reading or writing need not be told again for starting.
+    // A failure that takes down reads or writes is not reported again for startup.
     private bool StopsServing(Loss loss, int entryPoint, Universe universe, Verdict verdict) =>
         Modes.Serving.Any(mode => loss.Cuts(solutions[mode].For(verdict).Families[(int)universe][entryPoint]));
 }

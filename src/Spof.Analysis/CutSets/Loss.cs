@@ -1,15 +1,15 @@
 namespace Spof.Analysis.CutSets;
 
-/// <summary>One or two events of one universe that are lost together.</summary>
-/// <param name="First">The smaller event.</param>
-/// <param name="Second">The other one, equal to the first when two interchangeable instances are lost; -1 for a single loss.</param>
+/// <summary>One or two events of the same failure scope that occur together.</summary>
+/// <param name="First">The smaller event number.</param>
+/// <param name="Second">The other event, or -1 for a single failure. Equals the first for two interchangeable instances.</param>
 internal readonly record struct Loss(int First, int Second = -1) : IComparable<Loss>
 {
     public bool IsSingle => Second < 0;
 
     public static Loss LossOfPair(long pair) => new(CutFamily.First(pair), CutFamily.Second(pair));
 
-    /// <summary>True when this loss brings down what the family belongs to.</summary>
+    /// <summary>Returns true when this failure contains one of the family's cut sets.</summary>
     public bool Cuts(CutFamily family) => IsSingle ? family.HasSingle(First) : family.IsCutBy(CutFamily.Pair(First, Second));
 
     public int CompareTo(Loss other) => First != other.First ? First.CompareTo(other.First) : Second.CompareTo(other.Second);

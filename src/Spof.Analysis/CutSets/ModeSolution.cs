@@ -2,7 +2,7 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.CutSets;
 
-/// <summary>One mode of a target under one reading, solved: the cut families of every entry point in every universe.</summary>
+/// <summary>The cut sets of every entry point and failure scope, for one mode and one assumption about unknowns.</summary>
 internal sealed class ModeSolution
 {
     private readonly Lazy<EvaluationOrder> _order;
@@ -24,23 +24,23 @@ internal sealed class ModeSolution
 
     public FunctionGraph Graph { get; }
 
-    /// <summary>The function that each entry point asks for; -1 when its component does not exist.</summary>
+    /// <summary>The function of each entry point, or -1 when its component does not exist.</summary>
     public int[] Asked { get; }
 
-    /// <summary>What the entry points depend on, in the order of solving.</summary>
+    /// <summary>The functions that the entry points depend on, in evaluation order.</summary>
     public EvaluationOrder Order => _order.Value;
 
-    /// <summary>By universe, with a row for each function.</summary>
+    /// <summary>The direct cut sets for each failure scope, with one row per function.</summary>
     public FamilyTable[] Leaves { get; }
 
-    /// <summary>By universe and entry point.</summary>
+    /// <summary>The cut sets, indexed by failure scope and then by entry point.</summary>
     public CutFamily[][] Families { get; }
 
-    /// <param name="graph">The mode of the target under one reading.</param>
-    /// <param name="events">One table per universe.</param>
-    /// <param name="maxOrder">1 or 2.</param>
-    /// <param name="earlier">Other solutions, whose answers are taken over where the question is the same.</param>
-    /// <param name="cancellation">Ends the work early.</param>
+    /// <param name="graph">The function graph for one mode and assumption.</param>
+    /// <param name="events">One event table per failure scope.</param>
+    /// <param name="maxOrder">The largest cut set size: 1 or 2.</param>
+    /// <param name="earlier">Existing solutions, which are reused when the graph and its direct cut sets are identical.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
     public static ModeSolution Solve(
         FunctionGraph graph,
         EventTable[] events,

@@ -2,15 +2,18 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.CutSets;
 
-/// <summary>One mode of a target under both readings; the same object twice where nothing unknown makes a difference.</summary>
+/// <summary>
+/// The solutions of one mode under optimistic and pessimistic assumptions. Both are the same object when no unknown value
+/// affects the result.
+/// </summary>
 internal sealed record SolvedMode(ModeSolution Favourable, ModeSolution Unfavourable)
 {
     /// <param name="index">The target.</param>
-    /// <param name="events">One table per universe.</param>
-    /// <param name="mode">The mode asked about.</param>
-    /// <param name="maxOrder">1 or 2.</param>
-    /// <param name="earlier">Solutions of other modes, whose answers are taken over where the question is the same; grows.</param>
-    /// <param name="cancellation">Ends the work early.</param>
+    /// <param name="events">One event table per failure scope.</param>
+    /// <param name="mode">The mode to solve.</param>
+    /// <param name="maxOrder">The largest cut set size: 1 or 2.</param>
+    /// <param name="earlier">Solutions of other modes to reuse. The new solutions are added to this list.</param>
+    /// <param name="cancellation">A token that cancels the operation.</param>
     public static SolvedMode Solve(
         TargetIndex index,
         EventTable[] events,
@@ -35,6 +38,6 @@ internal sealed record SolvedMode(ModeSolution Favourable, ModeSolution Unfavour
             ModeSolution.Solve(FunctionGraphBuilder.Build(index, mode, reading), events, maxOrder, earlier, cancellation);
     }
 
-    /// <summary>The reading in which a loss of this verdict brings things down.</summary>
+    /// <summary>Returns the optimistic solution for a certain cut set, and the pessimistic solution for a possible one.</summary>
     public ModeSolution For(Verdict verdict) => verdict == Verdict.Certain ? Favourable : Unfavourable;
 }

@@ -7,7 +7,9 @@ using Spof.Analysis.JointLosses;
 
 namespace Spof.Analysis.CutSets;
 
-/// <summary>All minimal cut sets of one deployment target, explained; keeps what was solved for the questions that findings ask.</summary>
+/// <summary>
+/// The explained minimal cut sets of one deployment target, with the intermediate results that the rules query.
+/// </summary>
 internal sealed class TargetAnalysis
 {
     private TargetAnalysis(
@@ -29,15 +31,15 @@ internal sealed class TargetAnalysis
 
     public TargetIndex Index { get; }
 
-    /// <summary>By universe.</summary>
+    /// <summary>The event table for each failure scope.</summary>
     public EventTable[] Events { get; }
 
     public Dictionary<Mode, SolvedMode> Solutions { get; }
 
-    /// <summary>How calls multiply and how long they may wait.</summary>
+    /// <summary>The retry and timeout analysis of each entry point.</summary>
     public ImmutableArray<EntryCalls> Requests { get; }
 
-    /// <summary>After which losses nobody can say whether an entry point goes on.</summary>
+    /// <summary>Determines which failures leave the state of an entry point unknown.</summary>
     public OpenLosses Open { get; }
 
     public TargetAssessment Assessment { get; }

@@ -3,8 +3,8 @@ using Spof.Analysis.FaultTrees.Compiling;
 namespace Spof.Analysis.FaultTrees;
 
 /// <summary>
-/// A coherent fault tree in the form that is solved: flat, without constants and negations, each gate once. Node <c>i</c> is the event
-/// <c>i</c> for <c>i &lt; Events.Length</c>, else the gate <c>i - Events.Length</c>; what a gate needs stands before it.
+/// A compiled coherent fault tree without constants, negations or duplicate gates. Node <c>i</c> is event <c>i</c> if
+/// <c>i &lt; Events.Length</c>; otherwise it is gate <c>i - Events.Length</c>. Children have lower numbers than their gate.
 /// </summary>
 public sealed class FaultTree
 {
@@ -26,14 +26,16 @@ public sealed class FaultTree
 
     public ImmutableArray<Gate> Gates { get; }
 
-    /// <summary>Node of the top event. A top event that always or never happens is a gate without children.</summary>
+    /// <summary>The node of the top event. A top event that always or never occurs is a gate without children.</summary>
     public int Top { get; }
 
-    /// <summary>Checks a model and compiles what lies below its top event.</summary>
-    /// <param name="model">The model as it is written.</param>
-    /// <param name="top">Name of the top gate; null for the only gate that no other one uses.</param>
-    /// <exception cref="FaultTreeException">A name is not defined or defined twice, gates form a cycle, the top is not unique, or the
-    /// top event is not a coherent function: a negation remains that no rule removes.</exception>
+    /// <summary>Validates a model and compiles the part that its top event depends on.</summary>
+    /// <param name="model">The model to compile.</param>
+    /// <param name="top">The name of the top gate, or null to use the only gate that no other gate refers to.</param>
+    /// <exception cref="FaultTreeException">
+    /// A name is undefined or defined twice, gates form a cycle, the top gate is ambiguous, or the tree is not coherent because a
+    /// negation cannot be eliminated.
+    /// </exception>
     public static FaultTree Compile(FaultTreeModel model, string? top = null) => FaultTreeCompiler.Compile(model, top);
 
     internal bool IsEvent(int node) => node < Events.Length;
@@ -43,10 +45,12 @@ public sealed class FaultTree
 
 public sealed record BasicEvent(string Name, double? Probability);
 
-/// <summary>A gate that fails when at least <see cref="Threshold"/> of its children do: 1 is OR, all of them is AND.</summary>
-/// <param name="Name">Name of the gate it comes from; several may share one.</param>
-/// <param name="Threshold">From 1 to the number of children; 0 or 1 without children is a constant.</param>
-/// <param name="Children">Nodes, all smaller than the gate's own.</param>
+/// <summary>A gate that fails when at least <see cref="Threshold"/> of its children fail. It generalizes OR and AND.</summary>
+/// <param name="Name">The name of the gate definition. Several compiled gates may share a name.</param>
+/// <param name="Threshold">
+/// A value from 1 to the number of children. Without children, 0 is always true and 1 is always false.
+/// </param>
+/// <param name="Children">The child nodes, all with lower numbers than this gate.</param>
 public sealed record Gate(string Name, int Threshold, ImmutableArray<int> Children)
 {
     public bool IsOr => Threshold == 1;

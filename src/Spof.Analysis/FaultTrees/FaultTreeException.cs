@@ -1,8 +1,10 @@
 namespace Spof.Analysis.FaultTrees;
 
-/// <summary>A fault tree that cannot be read or solved as it is written; the message is meant for its author.</summary>
-/// <param name="message">What is wrong, with the names concerned.</param>
-/// <param name="place">Where, as far as it is known.</param>
+/// <summary>
+/// The exception that is thrown when a fault tree cannot be read or solved. The message is for the tree's author.
+/// </summary>
+/// <param name="message">A description of the problem, including the names involved.</param>
+/// <param name="place">The location of the problem, if known.</param>
 public sealed class FaultTreeException(string message, Place place = default) : Exception(message)
 {
     public Place Place { get; } = place;

@@ -1,15 +1,15 @@
 namespace Spof.Analysis.FaultTrees;
 
-/// <summary>A place in an input; the default value stands for a part that was made in code.</summary>
-/// <param name="Source">Which of several inputs, counted from 0.</param>
-/// <param name="Line">Counted from 1; 0 when unknown.</param>
+/// <summary>A location in a fault tree input. The default value denotes an element that was created in code.</summary>
+/// <param name="Source">The zero-based index of the input.</param>
+/// <param name="Line">The one-based line number, or 0 when unknown.</param>
 public readonly record struct Place(int Source, int Line);
 
-/// <summary>A fault tree as it is written: named gates over named events. Compiled by <see cref="FaultTree.Compile"/>.</summary>
-/// <param name="Name">Name of the model.</param>
-/// <param name="Gates">Gates in the order of their definition.</param>
-/// <param name="Events">Basic events.</param>
-/// <param name="HouseEvents">Events that are set to happen or not to happen.</param>
+/// <summary>An uncompiled fault tree of named gates and events. See <see cref="FaultTree.Compile"/>.</summary>
+/// <param name="Name">The name of the model.</param>
+/// <param name="Gates">The gates, in definition order.</param>
+/// <param name="Events">The basic events.</param>
+/// <param name="HouseEvents">The events that are fixed to true or false.</param>
 public sealed record FaultTreeModel(
     string Name,
     ImmutableArray<GateDefinition> Gates,
@@ -19,9 +19,9 @@ public sealed record FaultTreeModel(
 
 public sealed record GateDefinition(string Name, Formula Formula, Place Place = default);
 
-/// <param name="Name">Name, unique among gates and events.</param>
-/// <param name="Probability">From 0 to 1; null when it is not known.</param>
-/// <param name="Place">Where it is defined.</param>
+/// <param name="Name">The name, which is unique among gates and events.</param>
+/// <param name="Probability">The probability from 0 to 1, or null when unknown.</param>
+/// <param name="Place">The location of the definition.</param>
 public sealed record EventDefinition(string Name, double? Probability = null, Place Place = default);
 
 public sealed record HouseDefinition(string Name, bool State, Place Place = default);
@@ -45,11 +45,13 @@ public sealed record ReferenceFormula(string Name, Place Place = default) : Form
 
 public sealed record ConstantFormula(bool Value) : Formula;
 
-/// <param name="Operator">What joins the arguments.</param>
-/// <param name="Arguments">In the order they are written.</param>
-/// <param name="Minimum">How many arguments must hold, for <see cref="FormulaOperator.AtLeast"/> and <see cref="FormulaOperator.Cardinality"/>.</param>
-/// <param name="Maximum">How many arguments may hold, for <see cref="FormulaOperator.Cardinality"/>.</param>
-/// <param name="Place">Where it is written.</param>
+/// <param name="Operator">The operator that combines the arguments.</param>
+/// <param name="Arguments">The arguments, in source order.</param>
+/// <param name="Minimum">
+/// The minimum number of true arguments, for <see cref="FormulaOperator.AtLeast"/> and <see cref="FormulaOperator.Cardinality"/>.
+/// </param>
+/// <param name="Maximum">The maximum number of true arguments, for <see cref="FormulaOperator.Cardinality"/>.</param>
+/// <param name="Place">The location of the formula.</param>
 public sealed record OperationFormula(
     FormulaOperator Operator,
     ImmutableArray<Formula> Arguments,
@@ -67,13 +69,13 @@ public enum FormulaOperator
     Nand,
     Nor,
 
-    /// <summary>An odd number of arguments.</summary>
+    /// <summary>True when an odd number of arguments are true.</summary>
     Xor,
     Imply,
 
-    /// <summary>Equivalence of two arguments.</summary>
+    /// <summary>True when both arguments have the same value.</summary>
     Iff,
 
-    /// <summary>At least a minimum and at most a maximum of the arguments.</summary>
+    /// <summary>True when the number of true arguments is between a minimum and a maximum.</summary>
     Cardinality,
 }

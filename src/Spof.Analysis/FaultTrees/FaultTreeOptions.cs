@@ -1,31 +1,36 @@
 namespace Spof.Analysis.FaultTrees;
 
-/// <summary>What to compute of a fault tree, and how much room it may take.</summary>
+/// <summary>Specifies which results to compute for a fault tree, and the memory limit.</summary>
 public sealed record FaultTreeOptions
 {
-    /// <summary>Largest number of events in a minimal cut set; null for all. A limit leaves no smaller set out.</summary>
+    /// <summary>
+    /// The largest number of events in a minimal cut set, or null for no limit. All sets within the limit are found.
+    /// </summary>
     public int? MaxOrder { get; init; }
 
     public bool CutSets { get; init; } = true;
 
-    /// <summary>The probability of the top event and the importances, where every event has a probability.</summary>
+    /// <summary>Whether to compute the top event probability and importance measures. Every event needs a probability.</summary>
     public bool Probability { get; init; } = true;
 
-    /// <summary>Nodes that a diagram may have before it is given up; a node takes about 30 bytes.</summary>
+    /// <summary>The maximum number of nodes in a decision diagram before it is abandoned. A node takes about 30 bytes.</summary>
     public int NodeLimit { get; init; } = 1 << 24;
 
     public FaultTreeEngine Engine { get; init; }
 }
 
-/// <summary>How minimal cut sets are found; all ways give the same sets.</summary>
+/// <summary>The algorithm that finds minimal cut sets. All algorithms give the same result.</summary>
 public enum FaultTreeEngine
 {
-    /// <summary>All sets from the binary diagram, sets up to an order bottom-up; the other way where that grows too large.</summary>
+    /// <summary>
+    /// Uses the BDD when all cut sets are requested, and bottom-up computation when the order is limited. Falls back to the other
+    /// algorithm if the diagram grows too large.
+    /// </summary>
     Automatic,
 
-    /// <summary>Families of sets, gate by gate.</summary>
+    /// <summary>Combines the cut sets of children, gate by gate.</summary>
     BottomUp,
 
-    /// <summary>The minimal solutions of the binary diagram.</summary>
+    /// <summary>Extracts the minimal solutions of the BDD.</summary>
     MinimalSolutions,
 }

@@ -2,7 +2,7 @@ using Spof.Analysis.FaultTrees.Solving;
 
 namespace Spof.Analysis.FaultTrees;
 
-/// <summary>What was found out about the top event. What is null comes with the reason.</summary>
+/// <summary>The results for the top event of a fault tree. Each missing result has an accompanying reason.</summary>
 public sealed record FaultTreeSolution
 {
     private Probabilities? _probabilities;
@@ -13,20 +13,20 @@ public sealed record FaultTreeSolution
 
     public string? WhyNoCutSets { get; init; }
 
-    /// <summary>Exact, apart from rounding, for independent events.</summary>
+    /// <summary>The probability of the top event for independent basic events. It is exact, apart from rounding.</summary>
     public double? Probability => Probabilities?.Top;
 
     public string? WhyNoProbability { get; init; }
 
-    /// <summary>In the order of the events of the tree; empty without a probability.</summary>
+    /// <summary>The importance measures, in the order of the tree's events. Empty when there is no probability.</summary>
     public ImmutableArray<EventImportance> Importances => Probabilities?.Importances ?? [];
 
-    /// <summary>Answers for other probabilities of the same events; null without a probability.</summary>
+    /// <summary>Computes the top event probability for other event probabilities. Null when there is no probability.</summary>
     internal TopFunction? Function { get; init; }
 
     private Probabilities? Probabilities => _probabilities ??= Function is null ? null : new Probabilities(Tree, Function);
 
-    /// <exception cref="OperationCanceledException">Cancelled.</exception>
+    /// <exception cref="OperationCanceledException">The operation was canceled.</exception>
     public static FaultTreeSolution Solve(
         FaultTree tree,
         FaultTreeOptions? options = null,
@@ -34,17 +34,20 @@ public sealed record FaultTreeSolution
     ) => new FaultTreeSolver(tree, options ?? new FaultTreeOptions(), cancellation).Solve();
 }
 
-/// <summary>
-/// How much an event matters: Y. Dutuit and A. Rauzy, <em>Efficient algorithms to assess component and gate importance in fault tree
-/// analysis</em>, Reliability Engineering and System Safety 72 (2001). With P the probability of the top event, P1 and P0 those where
-/// the event has happened and where it cannot happen, q its own:
-/// </summary>
-/// <param name="Event">Index of the event.</param>
-/// <param name="Birnbaum">P1 - P0: how much more probable the top event becomes by it.</param>
-/// <param name="Criticality">(P1 - P0) q / P: the share of the top event in which the event is decisive; also 1 - 1 / RRW.</param>
-/// <param name="FussellVesely">q P1 / P: how probable it is that the event has happened, given that the top event has.</param>
+/// <summary>The importance measures of a basic event.</summary>
+/// <remarks>
+/// P is the probability of the top event, P1 and P0 are its probabilities given that the event does and does not occur, and q is
+/// the probability of the event. See Y. Dutuit and A. Rauzy, <em>Efficient algorithms to assess component and gate importance in
+/// fault tree analysis</em>, Reliability Engineering and System Safety 72 (2001).
+/// </remarks>
+/// <param name="Event">The index of the event.</param>
+/// <param name="Birnbaum">P1 - P0: the increase in the top event probability when the event occurs.</param>
+/// <param name="Criticality">
+/// (P1 - P0) q / P: the fraction of top events in which the event is decisive. Equals 1 - 1 / RRW.
+/// </param>
+/// <param name="FussellVesely">q P1 / P: the probability that the event has occurred, given the top event.</param>
 /// <param name="RiskAchievementWorth">P1 / P.</param>
-/// <param name="RiskReductionWorth">P / P0; infinite when nothing happens without the event.</param>
+/// <param name="RiskReductionWorth">P / P0. Infinite when the top event cannot occur without the event.</param>
 public sealed record EventImportance(
     int Event,
     double Birnbaum,

@@ -3,7 +3,7 @@ using Spof.Analysis.FaultTrees.Solving;
 
 namespace Spof.Analysis.FaultTrees;
 
-/// <summary>The minimal cut sets of a top event: counted on the diagram, listed only as far as somebody asks.</summary>
+/// <summary>The minimal cut sets of a top event. They are counted on the decision diagram and enumerated lazily.</summary>
 public sealed class MinimalCutSets
 {
     private readonly CutSetWalk _walk;
@@ -14,12 +14,16 @@ public sealed class MinimalCutSets
         CountByOrder = countByOrder;
     }
 
-    /// <summary>Number of sets of each order; index 0 counts the empty set, which only a top event that always happens has.</summary>
+    /// <summary>
+    /// The number of sets of each order. Index 0 counts the empty set, which exists only if the top event is certain.
+    /// </summary>
     public ImmutableArray<BigInteger> CountByOrder { get; }
 
     public BigInteger Total => CountByOrder.Aggregate(BigInteger.Zero, (sum, count) => sum + count);
 
-    /// <summary>The sets, the small ones first, each as ascending indices of events. The order is the same for the same tree.</summary>
+    /// <summary>
+    /// Enumerates the sets in a deterministic order, smallest first. Each set lists event indexes in ascending order.
+    /// </summary>
     public IEnumerable<ImmutableArray<int>> List() => Enumerable.Range(0, CountByOrder.Length).SelectMany(OfOrder);
 
     public IEnumerable<ImmutableArray<int>> OfOrder(int order) =>

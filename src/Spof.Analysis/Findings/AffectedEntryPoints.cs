@@ -4,15 +4,16 @@ using Spof.Text;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>Which entry points need, or may need, some components as a whole.</summary>
+/// <summary>Finds the entry points and components that are down, or may be down, after a failure.</summary>
 internal sealed class AffectedEntryPoints(TargetAnalysis analysis)
 {
     private readonly Dictionary<ModeSolution, Propagation> _propagations = [];
 
-    /// <param name="components">Numbers of the components that are away with all their instances.</param>
-    /// <param name="verdict">Certain for those that surely stop, possible for those that may.</param>
-    /// <param name="modes">The functions asked about.</param>
-    /// <returns>The modes in which an entry point stops, and the positions of the entry points, ascending.</returns>
+    /// <summary>Finds the entry points that are down when all instances of the specified components fail.</summary>
+    /// <param name="components">The indexes of the failed components.</param>
+    /// <param name="verdict">Certain for the entry points that are down, possible for those that may be down.</param>
+    /// <param name="modes">The modes to analyze.</param>
+    /// <returns>The modes in which any entry point is down, and the indexes of those entry points in ascending order.</returns>
     public (ImmutableArray<Mode> Modes, ImmutableArray<int> EntryPoints) WhereDown(
         IReadOnlyCollection<int> components,
         Verdict verdict,

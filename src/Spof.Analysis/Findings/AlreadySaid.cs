@@ -5,14 +5,14 @@ using Spof.Text;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// Tells whether the loss of a domain says anything new: with every instance that stops the entry point on its own made immune,
-/// would the domain still stop it? If not, those instances have said it already.
+/// Detects domain failures whose effect is already reported for single instances. Treats every instance that is a single point of
+/// failure as immune, and checks whether the domain failure still takes down the entry point.
 /// </summary>
 internal sealed class AlreadySaid(TargetAnalysis analysis)
 {
     private readonly Dictionary<ModeSolution, Propagation> _propagations = [];
 
-    /// <param name="impact">A domain and an entry point that its loss stops.</param>
+    /// <summary>Returns true if single-instance failures already explain this impact of a domain failure.</summary>
     public bool IsSaid(Impact impact)
     {
         var solution = analysis.Solutions[impact.Mode].For(impact.Cut.Verdict);
@@ -63,6 +63,7 @@ internal sealed class AlreadySaid(TargetAnalysis analysis)
         }
         else if (immune.HasSingle(first + 1))
         {
+            // The standbys are immune, so at most the primary fails.
             instances = primaryLives ? 0 : Math.Min(instances, 1);
         }
         else if (primaryLives)

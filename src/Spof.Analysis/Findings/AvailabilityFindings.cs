@@ -5,15 +5,15 @@ using Spof.Analysis.CutSets;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// SPOF7030: an entry point misses its declared availability target. SPOF7031: what it cannot do without lacks the extra nine that the
-/// target needs. Without a declared target there is nothing to say.
+/// Reports entry points that miss their declared SLO (SPOF7030), and hard dependencies that are not one nine more available than
+/// that SLO (SPOF7031). Entry points without an SLO are skipped.
 /// </summary>
 internal sealed class AvailabilityFindings(TargetAnalysis analysis)
 {
     private const string Missed = "SPOF7030";
     private const string ExtraNine = "SPOF7031";
 
-    /// <summary>Each critical dependency should take no more than a tenth of what the target allows.</summary>
+    /// <summary>The largest share of an entry point's error budget that one hard dependency should use.</summary>
     private const double ShareOfOne = 0.1;
 
     private readonly DeploymentTarget _target = analysis.Index.Target;
@@ -36,12 +36,12 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
         }
     }
 
-    /// <summary>Where there is no estimate, the bound that it would stay below.</summary>
+    /// <summary>Returns the estimated availability in percent, or its upper bound if there is no estimate.</summary>
     private static double? Known(EntryPointAvailability estimate) => estimate.Percent ?? estimate.HighestPercent;
 
     private Finding OfMissed(EntryPoint entryPoint, EntryPointAvailability[] missed)
     {
-        // Measured figures alone prove it; defaults and promises never do.
+        // Only measured figures prove a miss; default figures and SLAs do not.
         var isProven = missed.Any(e => e.AtMostPercent < entryPoint.TargetOf(e.Mode));
         var worst = missed.MinBy(e => (isProven ? e.AtMostPercent ?? 100 : Known(e)) - entryPoint.TargetOf(e.Mode))!;
         var (percent, wanted) = ((isProven ? worst.AtMostPercent : Known(worst))!.Value, entryPoint.TargetOf(worst.Mode)!.Value);
@@ -49,15 +49,17 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
         var verb = isProven ? "misses" : "is estimated to miss";
         var (down, allowed) = (EntryPointAvailability.MinutesPerYear(percent), EntryPointAvailability.MinutesPerYear(wanted));
 
-        // Near to the target one digit would not tell the two apart.
+        // Close to the SLO, rounded values would look equal.
         var isExact = isProven || worst.IsStated || down < 2 * allowed;
         var cause = worst.Shares.IsEmpty ? "" : $" The main cause is '{NameOf(worst.Shares[0].NodeId)}'.";
+        var level = isProven
+            ? JudgedLevel.Warning("measured figures show it")
+            : JudgedLevel.Note("it is an estimate without measured figures");
+        var (confidence, verdict) = isProven ? (Confidence.High, Verdict.Certain) : (Confidence.Medium, Verdict.Possible);
         return new FindingDraft
         {
             RuleId = Missed,
-            Level = isProven
-                ? JudgedLevel.Warning("measured figures show it")
-                : JudgedLevel.Note("it is an estimate without measured figures"),
+            Level = level,
             Message =
                 $"'{entryPoint.Name}' {verb} its SLO of {Percent(wanted)}{mode}: {Downtime.Text(down, isExact)} of downtime a year, {Downtime.Exact(allowed)} allowed.{cause}",
             NodeId = entryPoint.Id,
@@ -66,8 +68,8 @@ internal sealed class AvailabilityFindings(TargetAnalysis analysis)
             Chain = [.. entryPoint.Evidence.Take(1), .. worst.Shares.Take(1).SelectMany(s => EvidenceOf(s.NodeId))],
             EntryPoints = [entryPoint],
             Stops = false,
-            Confidence = isProven ? Confidence.High : Confidence.Medium,
-            Verdict = isProven ? Verdict.Certain : Verdict.Possible,
+            Confidence = confidence,
+            Verdict = verdict,
             Fix = Fixes.MissedTarget.ToString(),
         }.In(analysis);
     }

@@ -6,12 +6,14 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// What calls do to each other along a path: SPOF7020 where retries multiply, SPOF7021 where an inner call outlives an outer one, SPOF7022 where
-/// nothing ends a call. One finding for each place that a person would change, whatever the number of paths through it.
+/// Reports problems along call paths: multiplied retries (SPOF7020), an inner call that outlasts the outer call (SPOF7021), and
+/// calls without a timeout (SPOF7022). Each location to fix gets one finding, regardless of how many paths pass through it.
 /// </summary>
 internal sealed class CallFindings(TargetAnalysis analysis)
 {
-    /// <summary>Entry points that a property names; the count is always whole.</summary>
+    /// <summary>
+    /// The maximum number of ids in the "entryPoints" property. The "entryPointCount" property counts all of them.
+    /// </summary>
     private const int EntryPointsNamed = 20;
 
     private readonly TargetIndex _index = analysis.Index;
@@ -33,14 +35,15 @@ internal sealed class CallFindings(TargetAnalysis analysis)
 
     public string IdOf(int component) => _index.Components[component].Id;
 
-    /// <param name="ruleId">The rule.</param>
-    /// <param name="level">What is proven; low confidence makes it a note.</param>
-    /// <param name="component">Number of the component that a person would change.</param>
-    /// <param name="discriminator">Tells findings of one rule about one component apart.</param>
-    /// <param name="entryPoints">Entry points whose requests are concerned.</param>
-    /// <param name="message">The sentence.</param>
-    /// <param name="fix">What to do.</param>
-    /// <param name="hops">The calls that show it, from the outside to the inside.</param>
+    /// <summary>Creates a finding about a call path.</summary>
+    /// <param name="ruleId">The id of the rule.</param>
+    /// <param name="level">The highest severity that the evidence supports. Low confidence or criticality reduces it.</param>
+    /// <param name="component">The index of the component to fix.</param>
+    /// <param name="discriminator">Distinguishes findings of the same rule for the same component.</param>
+    /// <param name="entryPoints">The entry points whose requests are affected.</param>
+    /// <param name="message">The description of the problem.</param>
+    /// <param name="fix">The description of the fix.</param>
+    /// <param name="hops">The calls on the path, from the outermost to the innermost.</param>
     public Finding Make(
         string ruleId,
         FindingLevel level,
@@ -56,11 +59,7 @@ internal sealed class CallFindings(TargetAnalysis analysis)
         var confidence = hops.Select(h => Confidences.WeakestHop(h.Dependency.Evidence))
             .Aggregate(Confidence.VeryHigh, Confidences.Weakest);
         var tier = entryPoints.Min(e => e.Tier);
-        var judged =
-            level < FindingLevel.Warning ? JudgedLevel.Note("the scanned files do not prove it")
-            : tier > Levels.LeastCritical ? JudgedLevel.Note($"the most critical entry point has tier {tier}")
-            : confidence < Confidence.Medium ? JudgedLevel.Note(Levels.LowConfidence)
-            : JudgedLevel.Warning($"it is proven for an entry point of tier {tier}");
+        var judged = ChooseSeverity(level, tier, confidence);
         return new FindingDraft
         {
             RuleId = ruleId,
@@ -82,9 +81,26 @@ internal sealed class CallFindings(TargetAnalysis analysis)
         }.In(analysis);
     }
 
+    private static JudgedLevel ChooseSeverity(FindingLevel supportedLevel, int tier, Confidence confidence)
+    {
+        if (supportedLevel < FindingLevel.Warning)
+        {
+            return JudgedLevel.Note("the scanned files do not prove it");
+        }
+
+        if (tier > Levels.LeastCritical)
+        {
+            return JudgedLevel.Note($"the most critical entry point has tier {tier}");
+        }
+
+        return confidence < Confidence.Medium
+            ? JudgedLevel.Note(Levels.LowConfidence)
+            : JudgedLevel.Warning($"it is proven for an entry point of tier {tier}");
+    }
+
     public static string Number(double number) => number.ToString("0.###", CultureInfo.InvariantCulture);
 
-    /// <summary>Where retries and times are set; where nobody sets them, the call itself.</summary>
+    /// <summary>Returns the evidence for the retry and timeout settings of a call, or for the call if it has none.</summary>
     public static IEnumerable<Evidence> EvidenceOf(ComponentCall hop) =>
         hop.Client is { Evidence: { IsEmpty: false } stated } ? stated : hop.Dependency.Evidence.Take(1);
 }

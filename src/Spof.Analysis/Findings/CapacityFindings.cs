@@ -3,10 +3,12 @@ using Spof.Analysis.CutSets;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>SPOF7010: what one loss leaves cannot carry the load. SPOF7011: the load moves on and overloads others.</summary>
+/// <summary>
+/// Reports failures that overload the remaining instances (SPOF7010), and overloads that cascade to other components (SPOF7011).
+/// </summary>
 internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain evidence)
 {
-    /// <summary>Property that describes the overloaded components. It ends the fix, also when advice replaces the action.</summary>
+    /// <summary>The finding property that describes the overloaded components. It is always appended to the fix text.</summary>
     public const string Overloads = "overloads";
 
     private const string Survivors = "SPOF7010";
@@ -19,8 +21,8 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
         var told = new HashSet<string>(StringComparer.Ordinal);
         foreach (var cascade in analysis.Assessment.Capacity?.Cascades ?? [])
         {
-            // Instances come before domains: a domain tells what no single instance in it has told. That it takes too many instances for
-            // a declared load is in its cut sets.
+            // Instance failures are listed first, so a domain failure is reported only for overloads that no instance failure
+            // causes. The cut sets of a domain already cover the case that it holds too many instances for a declared load.
             var isDomain = cascade.Loss.Class > FailureClass.ThirdParty;
             var news = cascade
                 .Steps.Where(s =>
@@ -69,13 +71,15 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
         var isCascading = cascade.Steps.Any(s => !s.From.IsEmpty);
         var details = DescribeDetails(cascade, component);
         var hit = cascade.Stops.ToHashSet(StringComparer.Ordinal);
+        var level =
+            entryPoints.Length == 0
+                ? JudgedLevel.Note("it takes down no entry point")
+                : Levels.OfOverload(cascade.Loss.Class, cascade.Verdict, entryPoints.Min(e => e.Tier), confidence);
+        var (ruleId, fix) = isCascading ? (Cascading, Fixes.CascadingLoad) : (Survivors, Fixes.Overload);
         return new FindingDraft
         {
-            RuleId = isCascading ? Cascading : Survivors,
-            Level =
-                entryPoints.Length == 0
-                    ? JudgedLevel.Note("it takes down no entry point")
-                    : Levels.OfOverload(cascade.Loss.Class, cascade.Verdict, entryPoints.Min(e => e.Tier), confidence),
+            RuleId = ruleId,
+            Level = level,
             Message = DescribeProblem(cascade, component, name),
             NodeId = node,
             NodeName = name,
@@ -88,7 +92,7 @@ internal sealed class CapacityFindings(TargetAnalysis analysis, EvidenceChain ev
             Witness = cascade.Witness,
             Confidence = confidence,
             Verdict = cascade.Verdict,
-            Fix = (isCascading ? Fixes.CascadingLoad : Fixes.Overload) + " " + details,
+            Fix = fix + " " + details,
             Discriminator = "capacity",
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("class", "capacity")

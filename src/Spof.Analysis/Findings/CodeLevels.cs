@@ -1,6 +1,8 @@
 namespace Spof.Analysis.Findings;
 
-/// <summary>The level of what a code rule found, by what only the whole system shows. One that the user has set stays.</summary>
+/// <summary>
+/// Adjusts the severity of a code finding with facts about the whole system. A severity that the user configured is kept.
+/// </summary>
 internal sealed class CodeLevels(SystemModel system)
 {
     private readonly ILookup<string, EntryKind> _callers = (

@@ -1,9 +1,9 @@
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// Joins what the code rules found with what the system rules found. A third-party client without resilience (SPOF3001) is one more
-/// hop of the finding that its third party stops an entry point, and a rule about state, a start, a probe or a queue one of what the system rules say of the
-/// same line, unless its owner accepts it in the code; everything else stands alone.
+/// Merges the findings of code rules with those of system rules. A third-party client without resilience (SPOF3001) becomes
+/// evidence of the finding about that third party. A code finding about state, startup, a probe or a queue becomes evidence of
+/// the system finding for the same line, unless it is accepted in the code. All other code findings are reported separately.
 /// </summary>
 internal static class CodeRuleFindings
 {
@@ -24,12 +24,7 @@ internal static class CodeRuleFindings
         foreach (var code in system.CodeFindings)
         {
             var isJudged = false;
-            var same =
-                code.RuleId == ThirdPartyClient ? NamesIn(code).SelectMany(name => aboutThirdParty[name]).Distinct()
-                : code.Stated is null && code.Evidence.FirstOrDefault(e => e.Layer == EvidenceLayer.Code) is { } first
-                    ? byLine[first.At with { Column = 1 }].Where(i => SaysTheSame(findings[i], code))
-                : [];
-            foreach (var i in same)
+            foreach (var i in FindMatchingFindings(code))
             {
                 findings[i] = findings[i] with
                 {
@@ -38,7 +33,7 @@ internal static class CodeRuleFindings
                 isJudged |= findings[i].TargetRole == TargetRole.Judged;
             }
 
-            // The gate ignores development targets, so a hop in one of those alone would hide the code finding.
+            // The quality gate ignores development targets, so merging only into such a target would hide the code finding.
             if (!isJudged)
             {
                 alone.Add(code);
@@ -46,15 +41,30 @@ internal static class CodeRuleFindings
         }
 
         return findings.Concat(PassOn(alone, new CodeLevels(system)));
+
+        IEnumerable<int> FindMatchingFindings(CodeFinding code)
+        {
+            if (code.RuleId == ThirdPartyClient)
+            {
+                return NamesIn(code).SelectMany(name => aboutThirdParty[name]).Distinct();
+            }
+
+            return code.Stated is null && code.Evidence.FirstOrDefault(e => e.Layer == EvidenceLayer.Code) is { } first
+                ? byLine[first.At with { Column = 1 }].Where(i => ReportsSameProblem(findings[i], code))
+                : [];
+        }
     }
 
-    private static bool SaysTheSame(Finding system, CodeFinding code) =>
-        code.RuleId.StartsWith("SPOF40", StringComparison.Ordinal) ? system.Properties.ContainsKey(StateFindings.Held)
-        : code.RuleId == "SPOF2008" ? system is { RuleId: "SPOF7001", Verdict: Verdict.Certain, Modes: [Mode.Start] }
-        : code.RuleId == "SPOF5003" ? system.RuleId == WeaknessFindings.Probe
-        : code.Properties.ContainsKey("destination") && system.Properties.ContainsKey(LossFindings.Cause);
+    private static bool ReportsSameProblem(Finding system, CodeFinding code) =>
+        code.RuleId switch
+        {
+            var id when id.StartsWith("SPOF40", StringComparison.Ordinal) => system.Properties.ContainsKey(StateFindings.Held),
+            "SPOF2008" => system is { RuleId: "SPOF7001", Verdict: Verdict.Certain, Modes: [Mode.Start] },
+            "SPOF5003" => system.RuleId == WeaknessFindings.Probe,
+            _ => code.Properties.ContainsKey("destination") && system.Properties.ContainsKey(LossFindings.Cause),
+        };
 
-    /// <summary>Positions of the findings about the loss of a third party, by every id that it has.</summary>
+    /// <summary>Maps each id and alias of a third party to the indexes of the findings about its failure.</summary>
     private static ILookup<string, int> ThirdPartiesByName(SystemModel system, Finding[] findings)
     {
         var aliases = system
@@ -92,10 +102,13 @@ internal static class CodeRuleFindings
         }
     }
 
-    // Several findings of one rule about one node are told apart by their order, which moving the file as a whole keeps.
+    // The ordinal distinguishes findings of the same rule for the same node. Unlike a path, it survives moving the file.
     private static Finding FromCodeRule(CodeFinding code, JudgedLevel level, int number)
     {
         var confidence = Confidences.WeakestHop(code.Evidence);
+        var nodeName = code.Properties.TryGetValue("clientName", out var name)
+            ? name
+            : code.NodeId[(code.NodeId.LastIndexOfAny(['/', ':']) + 1)..];
         return new Finding
         {
             RuleId = code.RuleId,
@@ -103,9 +116,7 @@ internal static class CodeRuleFindings
             LevelReason = level.Reason,
             Message = code.Message,
             NodeId = code.NodeId,
-            NodeName = code.Properties.TryGetValue("clientName", out var name)
-                ? name
-                : code.NodeId[(code.NodeId.LastIndexOfAny(['/', ':']) + 1)..],
+            NodeName = nodeName,
             Chain = code.Evidence,
             Confidence = confidence,
             Verdict = Verdict.Certain,

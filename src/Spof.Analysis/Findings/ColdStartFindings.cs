@@ -3,8 +3,8 @@ using Spof.Analysis.CutSets;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// SPOF7050: components that need each other to start. While they run nothing is wrong; after a full stop none of them comes up. Starting is the
-/// least fixpoint of "up when all that is needed to start is up", from nothing; what stays out of it is stuck.
+/// Reports cycles of startup dependencies (SPOF7050). Such a cycle is harmless while its components run, but none of them can
+/// start after a full shutdown.
 /// </summary>
 internal sealed class ColdStartFindings
 {
@@ -30,7 +30,7 @@ internal sealed class ColdStartFindings
         var told = new HashSet<int>();
         foreach (var component in stuck.Order())
         {
-            // Those that can be reached from it and reach it: the cycle itself, without what only waits for it.
+            // Keep only mutually reachable components, which excludes those that merely wait for the cycle.
             var cycle = Reached(component, stuck);
             cycle.RemoveWhere(other => !Reached(other, stuck).Contains(component));
             if (cycle.Contains(component) && !told.Overlaps(cycle))
@@ -41,6 +41,7 @@ internal sealed class ColdStartFindings
         }
     }
 
+    /// <summary>Returns the components that remain after repeatedly removing those whose dependencies can start.</summary>
     private HashSet<int> Stuck()
     {
         var stuck = _needs.Select(w => w.Key).Where(c => c >= 0).ToHashSet();
@@ -88,11 +89,7 @@ internal sealed class ColdStartFindings
                 .OrderBy(e => e.Layer),
         ];
         var confidence = Confidences.WeakestHop(chain);
-        var level =
-            confidence < Confidence.Medium ? JudgedLevel.Note(Levels.LowConfidence)
-            : stopped.Any(e => e.Tier <= Levels.LeastCritical)
-                ? JudgedLevel.Warning("it blocks the startup of an entry point of tier 0 or 1")
-            : JudgedLevel.Note("it blocks the startup of no entry point of tier 0 or 1");
+        var level = ChooseSeverity(stopped, confidence);
         return new FindingDraft
         {
             RuleId = RuleId,
@@ -110,5 +107,17 @@ internal sealed class ColdStartFindings
             Confidence = confidence,
             Fix = Fixes.ColdStart.ToString(),
         }.In(_analysis);
+    }
+
+    private static JudgedLevel ChooseSeverity(EntryPoint[] blockedEntryPoints, Confidence confidence)
+    {
+        if (confidence < Confidence.Medium)
+        {
+            return JudgedLevel.Note(Levels.LowConfidence);
+        }
+
+        return blockedEntryPoints.Any(e => e.Tier <= Levels.LeastCritical)
+            ? JudgedLevel.Warning("it blocks the startup of an entry point of tier 0 or 1")
+            : JudgedLevel.Note("it blocks the startup of no entry point of tier 0 or 1");
     }
 }

@@ -2,7 +2,7 @@ using Spof.Analysis.CutSets;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>SPOF7008: a disruption budget that lets no instance go, so that no node that runs one can be drained.</summary>
+/// <summary>Reports PodDisruptionBudgets that allow no eviction and therefore block node drains (SPOF7008).</summary>
 internal sealed class DrainFindings(TargetAnalysis analysis)
 {
     public IEnumerable<Finding> All() =>

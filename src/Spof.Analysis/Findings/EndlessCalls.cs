@@ -2,14 +2,14 @@ using Spof.Analysis.Calls;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>SPOF7022: a call that nothing ends when the answer does not come, neither its own time limit nor one of a call before it.</summary>
+/// <summary>Reports calls for which neither the call nor any of its callers has a timeout (SPOF7022).</summary>
 internal sealed class EndlessCalls(CallFindings findings)
 {
     private const string Fix =
         "Set a timeout on the call. A request timeout where requests arrive also limits every call behind it. A timeout below the "
         + "slowest successful response causes an outage of its own.";
 
-    /// <summary>One for each pair of caller and called.</summary>
+    /// <summary>Returns one finding for each pair of caller and callee.</summary>
     public IEnumerable<Finding> FindingsFrom(IReadOnlyList<EntryCalls> entryPoints) =>
         entryPoints
             .SelectMany(e => e.Endless.Select(h => (e.EntryPoint, Hop: h)))

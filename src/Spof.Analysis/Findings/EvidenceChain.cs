@@ -3,13 +3,15 @@ using Spof.Text;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>What shows that a loss travels along a witness, and how sure that is.</summary>
+/// <summary>
+/// Collects the evidence and the confidence for a witness, which is the path of components from a failure to an entry point.
+/// </summary>
 internal sealed class EvidenceChain
 {
     private readonly TargetIndex _index;
     private readonly Dictionary<(int From, int To), List<Dependency>> _between = [];
 
-    /// <summary>Many ways pass the same hop.</summary>
+    /// <summary>Caches the confidence of each hop, because many paths share the same hops.</summary>
     private readonly Dictionary<(int From, int To, Mode Mode), Confidence> _confidences = [];
 
     public EvidenceChain(TargetIndex index)
@@ -25,12 +27,13 @@ internal sealed class EvidenceChain
     }
 
     /// <summary>
-    /// Code → config → manifest: the hop from what is lost to the first that needs it, and where the lost thing itself is declared. Calls into other repositories come before.
+    /// Returns the evidence for the dependency on the failed component and for its declaration, ordered by layer (code,
+    /// configuration, manifest). Calls between repositories come first.
     /// </summary>
-    /// <param name="witness">Component ids from the lost one up.</param>
-    /// <param name="mode">The function that stops.</param>
+    /// <param name="witness">The component ids, from the failed component to the entry point.</param>
+    /// <param name="mode">The mode in which the entry point is down.</param>
     /// <param name="entryPoint">The entry point at the end of the witness.</param>
-    /// <param name="placed">Domain and placement evidence when a domain is lost.</param>
+    /// <param name="placed">The evidence for the domain and the placement, if a domain fails.</param>
     public ImmutableArray<Evidence> ChainOfEvidence(
         ImmutableArray<string> witness,
         Mode mode,
@@ -46,7 +49,7 @@ internal sealed class EvidenceChain
         return [.. Crossings(witness, mode).Concat(first.Concat(placed).Concat(own.Take(1)).OrderBy(e => e.Layer)).Distinct()];
     }
 
-    /// <summary>In a merged system: the calls from one repository into the next, from the entry point down to the first hop.</summary>
+    /// <summary>Returns the cross-repository calls of a merged system, from the entry point toward the failure.</summary>
     private IEnumerable<Evidence> Crossings(ImmutableArray<string> witness, Mode mode)
     {
         for (var i = witness.Length - 1; i > 1 && ComponentOf(witness[i]) is { Repository: { } caller }; i--)
@@ -61,7 +64,7 @@ internal sealed class EvidenceChain
         }
     }
 
-    /// <summary>The confidence of the weakest hop of the whole way.</summary>
+    /// <summary>Returns the lowest confidence of any evidence along the witness.</summary>
     public Confidence ConfidenceOf(ImmutableArray<string> witness, Mode mode, EntryPoint entryPoint, IEnumerable<Evidence> placed)
     {
         var weakest = Confidences.Weakest(Confidences.WeakestHop(entryPoint.Evidence), Confidences.WeakestHop(placed));
@@ -86,7 +89,7 @@ internal sealed class EvidenceChain
         return weakest;
     }
 
-    /// <summary>The setting without which the loss would not get beyond the first that needs what is lost; null where it would.</summary>
+    /// <summary>Returns the setting that alone lets the failure spread to the first dependent; null if there is none.</summary>
     public Weakness? CauseOf(ImmutableArray<string> witness, Mode mode) =>
         witness is [var lost, var first, ..] && HopOf(first, lost, mode)?.Weakness is { IsCause: true } weakness
             ? weakness

@@ -3,17 +3,15 @@ using Spof.Analysis.CutSets;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// What a finding about a deployment target says of its own. What all of them have in common is filled in here: the target, the entry
-/// points by their ids, rank and fingerprint.
+/// Holds the rule-specific values of a finding about a deployment target. The conversion to a <see cref="Finding"/> adds the
+/// values that all rules share: the target, the entry point ids, the rank and the fingerprint.
 /// </summary>
 internal sealed record FindingDraft
 {
-    /// <summary>
-    /// How many of the entry points that go on are named. With thousands of them, naming all in each finding would be most of the answer.
-    /// </summary>
+    /// <summary>The maximum length of the lists of surviving and unknown entry points, which could dominate the report.</summary>
     private const int SurvivorsNamed = 20;
 
-    /// <summary>The tier that counts where no entry point is concerned.</summary>
+    /// <summary>The tier that is used for ranking when no entry point is affected.</summary>
     private const int LeastTier = 3;
 
     public required string RuleId { get; init; }
@@ -35,25 +33,25 @@ internal sealed record FindingDraft
 
     public FailureClass? Class { get; init; }
 
-    /// <summary>The class that counts for the rank, where the finding is not about the loss itself.</summary>
+    /// <summary>The failure class to use for ranking when the finding is not about the failure itself.</summary>
     public FailureClass? RankedAs { get; init; }
 
     public ImmutableArray<Mode> Modes { get; init; } = [];
 
     public ImmutableArray<string> Nodes { get; init; } = [];
 
-    /// <summary>Those that it is about, which decide how much it matters.</summary>
+    /// <summary>The entry points that the finding is about. They determine its rank.</summary>
     public IReadOnlyCollection<EntryPoint> EntryPoints { get; init; } = [];
 
-    /// <summary>Ids of further components that are down, such as the routes of services that are no entry points.</summary>
+    /// <summary>The ids of additional components that are down, such as service routes that are not entry points.</summary>
     public IEnumerable<string> DownComponents { get; init; } = [];
 
-    /// <summary>False where they are concerned, and do not stop.</summary>
+    /// <summary>True if <see cref="EntryPoints"/> are down; false if they are affected but stay up.</summary>
     public bool Stops { get; init; } = true;
 
     /// <summary>
-    /// Positions of the entry points that stop or may stop, ascending: the others go on, unless a call on their way leads nobody knows where. Null
-    /// where that was not asked.
+    /// The indexes of the entry points that are or may be down, in ascending order; null if they were not computed. The other
+    /// entry points stay up, unless they make an unresolved call.
     /// </summary>
     public IReadOnlyList<int>? Hit { get; init; }
 
@@ -63,7 +61,7 @@ internal sealed record FindingDraft
 
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 
-    /// <summary>Tells findings of one rule about one node apart, where their class does not.</summary>
+    /// <summary>Distinguishes findings of the same rule for the same node when their failure class does not.</summary>
     public string? Discriminator { get; init; }
 
     public ImmutableSortedDictionary<string, string> Properties { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
@@ -99,8 +97,11 @@ internal sealed record FindingDraft
         return CreateFinding(target, impact, services.GetShare(impact));
     }
 
-    private Finding CreateFinding(DeploymentTarget target, ImmutableArray<ServiceImpact> impact, double share) =>
-        new()
+    private Finding CreateFinding(DeploymentTarget target, ImmutableArray<ServiceImpact> impact, double share)
+    {
+        ImmutableArray<string> downEntryPoints = Stops ? [.. EntryPoints.Select(e => e.Id)] : [];
+        var survivors = Hit is null ? [] : FirstOthers(target.EntryPoints, Hit, []);
+        return new()
         {
             RuleId = RuleId,
             Level = Level.Level,
@@ -114,8 +115,8 @@ internal sealed record FindingDraft
             Modes = Modes,
             Nodes = Nodes,
             Services = impact,
-            Stops = Stops ? [.. EntryPoints.Select(e => e.Id)] : [],
-            Survives = Hit is null ? [] : FirstOthers(target.EntryPoints, Hit, []),
+            Stops = downEntryPoints,
+            Survives = survivors,
             SurvivesCount = Hit is null ? 0 : target.EntryPoints.Length - Hit.Count,
             Chain = Chain,
             Witness = Witness,
@@ -138,6 +139,7 @@ internal sealed record FindingDraft
             ),
             Properties = Properties,
         };
+    }
 
     private static ImmutableArray<string> FirstOthers(
         ImmutableArray<EntryPoint> entryPoints,

@@ -4,7 +4,8 @@ using System.Text;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// Logical identity of a finding. It holds no path, line or count, so that moving a file or scaling something else changes nothing.
+/// Computes the stable identity of a finding. It excludes paths, lines and counts, so moving a file or scaling does not change
+/// it.
 /// </summary>
 internal static class Fingerprints
 {

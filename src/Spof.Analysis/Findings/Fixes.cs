@@ -243,7 +243,9 @@ internal static class Fixes
             _ => Replicas,
         };
 
-    /// <summary>Returns the fix for a dependency that only startup requires. Some platforms need a setting instead of a code change.</summary>
+    /// <summary>
+    /// Returns the fix for a dependency that only startup requires. Some platforms need a setting instead of a code change.
+    /// </summary>
     public static Remedy GetStartupFix(DeploymentTarget target, string id) =>
         target.Dependencies.FirstOrDefault(d => d.StartFix is not null && d.Targets.Contains(id))?.StartFix ?? StartWithout;
 

@@ -2,13 +2,13 @@ using Spof.Analysis.CutSets;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>One entry point and mode that a loss stops.</summary>
-/// <param name="EntryPoint">Position in the target.</param>
-/// <param name="Mode">What stops.</param>
-/// <param name="Cut">The cut set that says so.</param>
+/// <summary>Represents an entry point that a failure takes down in one mode.</summary>
+/// <param name="EntryPoint">The index of the entry point in the target.</param>
+/// <param name="Mode">The mode in which the entry point is down.</param>
+/// <param name="Cut">The minimal cut set that takes it down.</param>
 internal sealed record Impact(int EntryPoint, Mode Mode, CutSet Cut)
 {
-    /// <summary>Every listed cut set of this order, with the entry point and mode that it stops.</summary>
+    /// <summary>Returns an impact for every listed cut set of the specified order.</summary>
     public static IEnumerable<Impact> All(TargetAnalysis analysis, int order) =>
         from a in Enumerable.Range(0, analysis.Assessment.EntryPoints.Length)
         let answer = analysis.Assessment.EntryPoints[a]
@@ -17,7 +17,7 @@ internal sealed record Impact(int EntryPoint, Mode Mode, CutSet Cut)
         select new Impact(a / Graphs.Modes.All.Length, answer.Mode, cut);
 }
 
-/// <summary>All impacts of one loss, and the one that speaks for them.</summary>
+/// <summary>Summarizes all impacts of one failure for a finding.</summary>
 internal sealed class Impacts
 {
     private readonly ImmutableArray<EntryPoint> _entryPoints;
@@ -39,15 +39,15 @@ internal sealed class Impacts
             [.. impacts.Where(i => startOnly || i.Mode != Mode.Start).Select(i => i.EntryPoint).Distinct().Order()];
     }
 
-    /// <summary>Everything that the loss may do.</summary>
+    /// <summary>All certain and possible impacts of the failure.</summary>
     public IReadOnlyCollection<Impact> All { get; }
 
-    /// <summary>The impacts for which the finding is made: the certain ones if there are any.</summary>
+    /// <summary>The impacts that the finding is created for. If any of them is certain, only the certain ones are kept.</summary>
     public ImmutableArray<Impact> Own { get; }
 
     /// <summary>
-    /// First the own impacts, then those as sure or surer on other entry points, which other findings tell too: which entry points a loss
-    /// stops is told in full, so that it is the same as when the loss is tried out.
+    /// <see cref="Own"/>, followed by impacts on other entry points that are at least as certain. Other findings report those
+    /// too, but they are included so that the list of entry points matches a simulation of the failure.
     /// </summary>
     public ImmutableArray<Impact> Told { get; }
 
@@ -55,20 +55,20 @@ internal sealed class Impacts
 
     public ImmutableArray<Mode> Modes { get; }
 
-    /// <summary>Positions of the entry points that stop serving, or that cannot start when none stops; ascending.</summary>
+    /// <summary>The ascending indexes of the entry points that are down or, if none is down, that cannot start.</summary>
     public ImmutableArray<int> Stopped { get; }
 
-    /// <summary>Positions of those that stop or may stop, ascending; all others certainly go on.</summary>
+    /// <summary>The ascending indexes of the entry points that are or may be down. All others stay up.</summary>
     public ImmutableArray<int> Hit { get; }
 
     public ImmutableArray<EntryPoint> StoppedEntryPoints => ImmutableArray.CreateRange(Stopped, e => _entryPoints[e]);
 
-    /// <summary>The most critical tier that stops.</summary>
+    /// <summary>The most critical tier among the entry points that are down.</summary>
     public int Tier => Stopped.Min(e => _entryPoints[e].Tier);
 
-    /// <param name="entryPoints">Those of the target.</param>
-    /// <param name="own">What the finding is made for.</param>
-    /// <param name="all">All that the loss does, the own impacts among it.</param>
+    /// <param name="entryPoints">The entry points of the target.</param>
+    /// <param name="own">The impacts that the finding is created for. Must not be empty.</param>
+    /// <param name="all">All impacts of the failure, including <paramref name="own"/>.</param>
     public static Impacts FromEntryPoints(
         ImmutableArray<EntryPoint> entryPoints,
         IReadOnlyCollection<Impact> own,
@@ -79,7 +79,7 @@ internal sealed class Impacts
         return new Impacts(entryPoints, [.. own.Where(i => i.Cut.Verdict == verdict)], all);
     }
 
-    /// <summary>The impact with the highest level, then the surest, then the shortest way.</summary>
+    /// <summary>Returns the impact with the highest severity, then the highest confidence, then the shortest witness.</summary>
     public (Impact Impact, JudgedLevel Level, Confidence Confidence) Leading(
         Func<Impact, Confidence> confidenceOf,
         Func<Impact, int, Confidence, JudgedLevel> levelOf

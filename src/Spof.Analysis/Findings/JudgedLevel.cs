@@ -1,8 +1,8 @@
 namespace Spof.Analysis.Findings;
 
-/// <summary>A level with what decided it.</summary>
-/// <param name="Level">The level.</param>
-/// <param name="Reason">Why it is this one and none above it: half a sentence without a period.</param>
+/// <summary>Represents the severity of a finding and the reason for it.</summary>
+/// <param name="Level">The severity.</param>
+/// <param name="Reason">A clause without a final period that explains why the severity is not higher.</param>
 internal sealed record JudgedLevel(FindingLevel Level, string Reason)
 {
     public static JudgedLevel Warning(string reason) => new(FindingLevel.Warning, reason);

@@ -2,7 +2,7 @@ using Spof.Analysis.Calls;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>SPOF7021: a component may still wait, and try again, when its caller has given up.</summary>
+/// <summary>Reports components that can keep waiting or retrying after their caller has timed out (SPOF7021).</summary>
 internal sealed class LateAnswers(CallFindings findings)
 {
     private const string Fix =
@@ -10,8 +10,8 @@ internal sealed class LateAnswers(CallFindings findings)
         + "CancellationToken on, so that abandoned work stops. An inner timeout that is too short turns slow responses into errors.";
 
     /// <summary>
-    /// One for each component in the middle, about the caller that gives up first. Where both times are defaults nobody has decided anything,
-    /// and only the assessment tells of it.
+    /// Returns one finding for each intermediate component, about the caller that times out first. A conflict between two default
+    /// timeouts appears only in the assessment, because the user chose neither value.
     /// </summary>
     public IEnumerable<Finding> FindingsFrom(IReadOnlyList<EntryCalls> entryPoints) =>
         entryPoints

@@ -1,21 +1,22 @@
 namespace Spof.Analysis.Findings;
 
-/// <summary>The level of a loss, from how sure it is, what it stops and how critical that is.</summary>
+/// <summary>Chooses the severity of a failure from its certainty, its effect and the tier of the affected entry point.</summary>
 internal static class Levels
 {
     public const string LowConfidence = "the confidence is low";
 
-    /// <summary>Entry points of higher tiers may wait.</summary>
+    /// <summary>The highest tier number that counts as critical. Entry points with a higher number tolerate downtime.</summary>
     public const int LeastCritical = 1;
 
-    /// <summary>What may be away for days: what the user says so of, and tools of those who run the system.</summary>
+    /// <summary>The tier of operator tools and of entry points that the user allows to be unavailable for days.</summary>
     private const int LastTier = 3;
 
-    /// <param name="failureClass">Class of the lost thing.</param>
-    /// <param name="verdict">What depends on something unknown is never more than a note.</param>
-    /// <param name="mode">What stops.</param>
-    /// <param name="tier">Tier of the entry point that stops, 0 critical … 3.</param>
-    /// <param name="confidence">An error needs high confidence, a warning medium.</param>
+    /// <summary>Returns the severity of a single failure.</summary>
+    /// <param name="failureClass">The class of the failure.</param>
+    /// <param name="verdict">The certainty of the outage. An outage that depends on an unknown value is only a note.</param>
+    /// <param name="mode">The mode in which the entry point is down.</param>
+    /// <param name="tier">The tier of the entry point, from 0 (most critical) to 3.</param>
+    /// <param name="confidence">The confidence. An error requires high confidence, and a warning requires medium.</param>
     public static JudgedLevel OfSingle(FailureClass failureClass, Verdict verdict, Mode mode, int tier, Confidence confidence)
     {
         if (verdict == Verdict.Possible)
@@ -40,18 +41,24 @@ internal static class Levels
         };
     }
 
-    /// <summary>An overload is a warning at most: it rests on figures that somebody measured, and on load that spreads evenly.</summary>
+    /// <summary>Returns at most a warning, because an overload assumes measured figures and evenly spread load.</summary>
     public static JudgedLevel OfOverload(FailureClass failureClass, Verdict verdict, int tier, Confidence confidence)
     {
         var level = OfSingle(failureClass, verdict, Mode.Read, tier, confidence);
         return level.Level <= FindingLevel.Warning ? level : JudgedLevel.Warning("an overload is at most a warning");
     }
 
-    public static JudgedLevel OfPair(int tier, Confidence confidence) =>
-        confidence < Confidence.Medium ? JudgedLevel.Note(LowConfidence)
-        : tier == 0
+    public static JudgedLevel OfPair(int tier, Confidence confidence)
+    {
+        if (confidence < Confidence.Medium)
+        {
+            return JudgedLevel.Note(LowConfidence);
+        }
+
+        return tier == 0
             ? JudgedLevel.Warning("a double failure is at most a warning, and this one takes down an entry point of tier 0")
-        : JudgedLevel.Note($"a double failure that takes down an entry point of tier {tier} is a note");
+            : JudgedLevel.Note($"a double failure that takes down an entry point of tier {tier} is a note");
+    }
 
     private static JudgedLevel OfComponent(Mode mode, int tier, Confidence confidence)
     {
@@ -60,15 +67,25 @@ internal static class Levels
             return JudgedLevel.Note($"the entry point has tier {tier}, the least critical");
         }
 
-        string[] missing =
-        [
-            .. mode == Mode.Start ? new[] { "it only blocks startup" } : [],
-            .. tier > LeastCritical ? new[] { $"the entry point has tier {tier}" } : [],
-            .. confidence < Confidence.High ? new[] { "the confidence is medium" } : [],
-        ];
-        return missing.Length == 0
+        var downgradeReasons = new List<string>();
+        if (mode == Mode.Start)
+        {
+            downgradeReasons.Add("it only blocks startup");
+        }
+
+        if (tier > LeastCritical)
+        {
+            downgradeReasons.Add($"the entry point has tier {tier}");
+        }
+
+        if (confidence < Confidence.High)
+        {
+            downgradeReasons.Add("the confidence is medium");
+        }
+
+        return downgradeReasons.Count == 0
             ? new JudgedLevel(FindingLevel.Error, $"it certainly takes down an entry point of tier {tier}")
-            : JudgedLevel.Warning($"not an error, because {string.Join(" and ", missing)}");
+            : JudgedLevel.Warning($"not an error, because {string.Join(" and ", downgradeReasons)}");
     }
 
     private static string Word(FailureClass failureClass) => failureClass.ToString().ToLowerInvariant();

@@ -45,7 +45,7 @@ internal static class Messages
             }
         }
 
-        // A setting's description includes its consequence; in any other message the consequence matters more than the action.
+        // If the cause is a setting, the message already states the consequence. Otherwise, the consequence takes priority.
         string[] endings = [" 'spof explain' shows the fix.", ""];
         var withoutAction = endings.SelectMany(
             _ => consequences,
@@ -93,21 +93,36 @@ internal static class Messages
             { Nodes.IsEmpty: false } => "If both fail",
             { Class: null } => "As a result",
             { Class: > FailureClass.ThirdParty and var domain } => $"If that {domain.ToString().ToLowerInvariant()} fails",
-            _ when finding.Properties.ContainsKey(LossFindings.OnlyPrimary) => "If the primary fails",
-            _ when finding.Properties.ContainsKey(LossFindings.OneOfSeveral) => "If one instance fails",
-            _ when finding.Properties.ContainsKey(LossFindings.Cause) => $"If '{finding.NodeName}' fails",
-            _ => "If it fails",
+            _ => GetComponentCondition(finding),
         };
+
+    private static string GetComponentCondition(Finding finding)
+    {
+        if (finding.Properties.ContainsKey(LossFindings.OnlyPrimary))
+        {
+            return "If the primary fails";
+        }
+
+        if (finding.Properties.ContainsKey(LossFindings.OneOfSeveral))
+        {
+            return "If one instance fails";
+        }
+
+        return finding.Properties.ContainsKey(LossFindings.Cause) ? $"If '{finding.NodeName}' fails" : "If it fails";
+    }
 
     private static string GetPredicate(Finding finding, bool isPlural)
     {
         var isCertain = finding.Verdict == Verdict.Certain;
         var be = isPlural ? "are" : "is";
-        return finding.Modes switch
+        return (finding.Modes, isCertain) switch
         {
-            [Mode.Start] => isCertain ? "cannot restart" : "may not restart",
-            [Mode.Write] or [Mode.Write, Mode.Start] => isCertain ? "cannot write" : "may be unable to write",
-            _ => isCertain ? $"{be} down" : "may be down",
+            ([Mode.Start], true) => "cannot restart",
+            ([Mode.Start], false) => "may not restart",
+            ([Mode.Write] or [Mode.Write, Mode.Start], true) => "cannot write",
+            ([Mode.Write] or [Mode.Write, Mode.Start], false) => "may be unable to write",
+            (_, true) => $"{be} down",
+            _ => "may be down",
         };
     }
 }

@@ -2,7 +2,7 @@ using Spof.Analysis.Calls;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>SPOF7020: several calls on one path repeat what fails, so that an outage is met with the product of their attempts.</summary>
+/// <summary>Reports paths on which several layers retry, so that their attempts multiply during an outage (SPOF7020).</summary>
 internal sealed class MultipliedRetries(CallFindings findings)
 {
     private const int LongestLayers = 70;
@@ -11,7 +11,7 @@ internal sealed class MultipliedRetries(CallFindings findings)
         "Retry in one layer only. Choose the layer next to the failing dependency, or the outermost one that has enough time. If "
         + "several layers must retry, add a circuit breaker or a retry budget to the inner one.";
 
-    /// <summary>One for each component whose own retries stand inside those of its callers; where they go on below, only the last of them.</summary>
+    /// <summary>Returns one finding for the innermost component of each path on which retries are nested.</summary>
     public IEnumerable<Finding> FindingsFrom(IReadOnlyList<EntryCalls> entryPoints)
     {
         var found = entryPoints.SelectMany(e => e.Multiplied.Select(p => (e.EntryPoint, Path: p))).ToList();
@@ -65,7 +65,8 @@ internal sealed class MultipliedRetries(CallFindings findings)
         );
         return finding with
         {
-            Chain = [.. repeated.Select(h => CallFindings.EvidenceOf(h).FirstOrDefault()).OfType<Evidence>().Distinct()], // What repeats a call is said first, its times later.
+            // The first evidence of a call is its retry setting; the timeouts follow it.
+            Chain = [.. repeated.Select(h => CallFindings.EvidenceOf(h).FirstOrDefault()).OfType<Evidence>().Distinct()],
             Properties = finding.Properties.Add("factor", CallFindings.Number(worst.Factor)),
         };
     }

@@ -4,12 +4,12 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// SPOF7002: two losses that together stop an entry point and that may well come together. <c>spof.json</c> holds every pair; a
-/// finding is made only of certain ones where
+/// Reports plausible double failures that take down an entry point (SPOF7002). <c>spof.json</c> lists every pair, but a finding
+/// is created only if the outage is certain and one of these conditions holds:
 /// <list type="bullet">
-/// <item>both are third parties: nobody here can repair either of them, or</item>
-/// <item>one is a copy of a store whose standby takes over by hand: until a person has acted, the next loss meets no spare, or</item>
-/// <item>they are two components with one instance each and nothing keeps them apart.</item>
+/// <item>Both are third parties, so the user cannot repair either of them.</item>
+/// <item>One is a store without automatic failover, which has no redundancy until an operator acts.</item>
+/// <item>They are two single-instance components that may share a host or zone.</item>
 /// </list>
 /// </summary>
 internal sealed class PairFindings
@@ -142,13 +142,14 @@ internal sealed class PairFindings
             (_, true) => Fixes.AutomaticFailover,
             _ => Fixes.Pair,
         };
+        var (nodeId, nodeName) = first == second ? (first, a.Name) : ($"{first}+{second}", $"{a.Name} and {b.Name}");
         return new FindingDraft
         {
             RuleId = RuleId,
             Level = level,
             Message = problem,
-            NodeId = first == second ? first : $"{first}+{second}",
-            NodeName = first == second ? a.Name : $"{a.Name} and {b.Name}",
+            NodeId = nodeId,
+            NodeName = nodeName,
             Class = failureClass,
             Modes = impacts.Modes,
             Nodes = [first, second],

@@ -1,6 +1,9 @@
 namespace Spof.Analysis.Findings;
 
-/// <summary>Critical state that the code of a component, its libraries included, keeps in its process, so that a second instance would have another one.</summary>
+/// <summary>
+/// Finds the critical state that the code of a component, including its libraries, keeps in memory and cannot share with a second
+/// instance.
+/// </summary>
 internal sealed class ProcessState(IEnumerable<CodeProject> projects)
 {
     public const string Caution =

@@ -1,9 +1,9 @@
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// Priority from 0 to 100. The level gives the band (error from 70, warning from 40, note from 10), and inside the band 30 points are
-/// shared out: 12 by tier, 12 by the share of services that are down, 5 by failure class, 1 by confidence. A target that is only for
-/// development counts half.
+/// Computes the priority of a finding, from 0 to 100. The severity gives the base (error 70, warning 40, note 10). Up to 30
+/// points are added: 12 for the tier, 12 for the share of services that are down, 5 for the failure class and 1 for the
+/// confidence. The result is halved for a development target.
 /// </summary>
 internal static class Ranks
 {
@@ -25,7 +25,7 @@ internal static class Ranks
         return Math.Round(role == TargetRole.Development ? points / 2 : points, 1);
     }
 
-    /// <summary>A finding of the code alone: its level and confidence are all there is.</summary>
+    /// <summary>Returns the rank of a code finding, which depends only on its severity and confidence.</summary>
     public static double OfCode(FindingLevel level, Confidence confidence) => Band(level) + ConfidencePoints(confidence);
 
     private static double Band(FindingLevel level) =>

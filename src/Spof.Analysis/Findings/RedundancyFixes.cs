@@ -3,8 +3,8 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// Describes how a component gets more instances, with every step that this needs. Without these steps, a second instance would
-/// raise new findings: state that it does not share, a zone that it does share, or an update that stops both.
+/// Creates fixes that add instances to a component, including all prerequisite and follow-up steps. Without those steps, a second
+/// instance would cause new findings, such as unshared state, a shared zone, or an update that stops both instances.
 /// </summary>
 internal sealed class RedundancyFixes(TargetIndex index, ProcessState state)
 {
@@ -13,7 +13,9 @@ internal sealed class RedundancyFixes(TargetIndex index, ProcessState state)
     /// <summary>Returns true for a cache that holds the only copy of its data.</summary>
     public bool IsOnlyCopy(Component component) => _needs.Value.AreForOnlyCopy(index.IndexOf(component.Id));
 
-    /// <summary>Returns the kind of the smallest domain that would also hold a second instance; null when there is none.</summary>
+    /// <summary>
+    /// Returns the kind of the smallest domain that would also hold a second instance; null when there is none.
+    /// </summary>
     public DomainKind? FindSharedDomain(Component component)
     {
         if (index.Target.RunsAs == TargetKind.Compose && IsPinned(component, DomainKind.Host))

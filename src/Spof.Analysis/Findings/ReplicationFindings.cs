@@ -2,7 +2,7 @@ using Spof.Analysis.CutSets;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>SPOF7013: several instances of a store share one address and do not replicate.</summary>
+/// <summary>Reports stores whose instances share one address but do not replicate their data (SPOF7013).</summary>
 internal sealed class ReplicationFindings(TargetAnalysis analysis)
 {
     public IEnumerable<Finding> FindAll() =>

@@ -3,18 +3,18 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>SPOF6001 to SPOF6013: the checks that a component does not pass, weighed by what needs it.</summary>
-/// <param name="analysis">The target.</param>
-/// <param name="losses">What the graph says of single losses there.</param>
+/// <summary>Reports failed resource checks (SPOF6001 to SPOF6013), rated by the entry points that require the resource.</summary>
+/// <param name="analysis">The analyzed target.</param>
+/// <param name="losses">The single-failure findings of the target.</param>
 internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Finding> losses)
 {
-    /// <summary>The property of a finding that names the checks of other scanners for the same.</summary>
+    /// <summary>The finding property that lists the equivalent checks of other scanners.</summary>
     public const string OtherScanners = "otherScanners";
 
-    /// <summary>The rules about what one loss of an instance or a zone stops; the others are notes.</summary>
+    /// <summary>The ids of the rules about instance or zone redundancy. The first one is about instances.</summary>
     public static readonly string[] OfRedundancy = ["SPOF6001", "SPOF6002", "SPOF6003"];
 
-    /// <summary>The rules that say what no finding about a loss does.</summary>
+    /// <summary>The ids of the rules about unexpectedly low durability, which no single-failure finding covers.</summary>
     private static readonly string[] OfSurprise = ["SPOF6011", "SPOF6013"];
 
     private readonly AffectedEntryPoints _affected = new(analysis);
@@ -36,19 +36,39 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
         from check in component.Checks
         select FromCheck(component, check, needing);
 
-    private JudgedLevel LevelOf(Component component, ConceptCheck check, EntryPoint[] needing) =>
-        check.UnknownReason is not null ? JudgedLevel.Note("it depends on an unknown value")
-        : OfSurprise.Contains(check.RuleId) && needing.Length > 0
-            ? JudgedLevel.Warning("the deployment is less durable than its definition suggests, and an entry point requires it")
-        : !OfRedundancy.Concat(OfSurprise).Contains(check.RuleId)
-            ? JudgedLevel.Note("it does not by itself create a single point of failure")
-        : !needing.Any(e => e.Tier <= Levels.LeastCritical)
-            ? JudgedLevel.Note("no entry point of tier 0 or 1 is known to require it")
-        : _told.Contains(component.Id)
-        || component.Placements.SelectMany(p => p.Shares).Any(share => _told.Contains(share.DomainId))
-        || component is { Kind: ComponentKind.LoadBalancer } && check.RuleId == OfRedundancy[0]
+    private JudgedLevel LevelOf(Component component, ConceptCheck check, EntryPoint[] needing)
+    {
+        if (check.UnknownReason is not null)
+        {
+            return JudgedLevel.Note("it depends on an unknown value");
+        }
+
+        if (OfSurprise.Contains(check.RuleId) && needing.Length > 0)
+        {
+            return JudgedLevel.Warning(
+                "the deployment is less durable than its definition suggests, and an entry point requires it"
+            );
+        }
+
+        if (!OfRedundancy.Concat(OfSurprise).Contains(check.RuleId))
+        {
+            return JudgedLevel.Note("it does not by itself create a single point of failure");
+        }
+
+        if (!needing.Any(e => e.Tier <= Levels.LeastCritical))
+        {
+            return JudgedLevel.Note("no entry point of tier 0 or 1 is known to require it");
+        }
+
+        return IsReportedElsewhere(component, check)
             ? JudgedLevel.Note("another finding reports the outage")
-        : JudgedLevel.Warning("an entry point of tier 0 or 1 requires it");
+            : JudgedLevel.Warning("an entry point of tier 0 or 1 requires it");
+    }
+
+    private bool IsReportedElsewhere(Component component, ConceptCheck check) =>
+        _told.Contains(component.Id)
+        || component.Placements.SelectMany(p => p.Shares).Any(share => _told.Contains(share.DomainId))
+        || (component is { Kind: ComponentKind.LoadBalancer } && check.RuleId == OfRedundancy[0]);
 
     private static Remedy ChooseFix(Component component)
     {
@@ -75,8 +95,10 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
         return callers.Length == 0 ? problem : $"{problem} Required by {Phrases.List(callers, most: 1)}.";
     }
 
-    private Finding FromCheck(Component component, ConceptCheck check, EntryPoint[] needing) =>
-        new FindingDraft
+    private Finding FromCheck(Component component, ConceptCheck check, EntryPoint[] needing)
+    {
+        var verdict = check.UnknownReason is null ? Verdict.Certain : Verdict.Possible;
+        return new FindingDraft
         {
             RuleId = check.RuleId,
             Level = LevelOf(component, check, needing),
@@ -85,7 +107,7 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
             NodeName = component.Name,
             EntryPoints = needing,
             Stops = false,
-            Verdict = check.UnknownReason is null ? Verdict.Certain : Verdict.Possible,
+            Verdict = verdict,
             Chain = [check.At],
             Witness = [component.Id],
             Confidence = Confidence.VeryHigh,
@@ -96,4 +118,5 @@ internal sealed class ResourceFindings(TargetAnalysis analysis, IEnumerable<Find
                 .Empty.Add("concept", check.Concept)
                 .Add(OtherScanners, check.Peers),
         }.In(analysis);
+    }
 }

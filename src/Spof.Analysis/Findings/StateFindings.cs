@@ -4,12 +4,12 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// SPOF7060: a deployed component runs code that holds critical state in the process. Where that is why its only instance is a single point of
-/// failure, the two are one finding.
+/// Reports deployed components that keep critical state in memory (SPOF7060). If such a component runs one instance and is a
+/// single point of failure, the two findings are merged.
 /// </summary>
 internal sealed class StateFindings
 {
-    /// <summary>Property of a finding that is about state in the process: what is kept.</summary>
+    /// <summary>The finding property that names the state that is kept in memory.</summary>
     public const string Held = "held";
 
     private const string RuleId = "SPOF7060";
@@ -38,8 +38,8 @@ internal sealed class StateFindings
         }
     }
 
-    /// <summary>Joins the loss of an only instance with the state that forbids a second one.</summary>
-    /// <param name="found">Findings of one target.</param>
+    /// <summary>Merges each single-instance finding with the finding about the state that prevents a second instance.</summary>
+    /// <param name="found">The findings of one target.</param>
     public static IEnumerable<Finding> JoinWithLoss(IReadOnlyCollection<Finding> found)
     {
         var state = found
@@ -74,10 +74,7 @@ internal sealed class StateFindings
             .OrderBy(e => e.Layer)
             .ToImmutableArray();
         var confidence = Confidences.WeakestHop(evidence);
-        var level =
-            confidence < Confidence.Medium ? JudgedLevel.Note(Levels.LowConfidence)
-            : stopped.Length > 0 ? JudgedLevel.Warning("an entry point requires the service that holds the state")
-            : JudgedLevel.Note("no entry point is known to require the service that holds the state");
+        var level = ChooseSeverity(confidence, isRequired: stopped.Length > 0);
         var mayRunTwice = component.Instances.Min > 1 || component.Instances.Max > 1;
         var names = Messages.Names([.. holders.Select(h => h.Name)]);
         return new FindingDraft
@@ -101,5 +98,17 @@ internal sealed class StateFindings
                 .Add(Held, names)
                 .Add("instances", component.Instances.ToString()),
         }.In(_analysis);
+    }
+
+    private static JudgedLevel ChooseSeverity(Confidence confidence, bool isRequired)
+    {
+        if (confidence < Confidence.Medium)
+        {
+            return JudgedLevel.Note(Levels.LowConfidence);
+        }
+
+        return isRequired
+            ? JudgedLevel.Warning("an entry point requires the service that holds the state")
+            : JudgedLevel.Note("no entry point is known to require the service that holds the state");
     }
 }

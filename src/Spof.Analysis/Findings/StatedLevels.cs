@@ -1,6 +1,6 @@
 namespace Spof.Analysis.Findings;
 
-/// <summary>Levels that the user sets for rules win over computed ones; the most specific pattern wins.</summary>
+/// <summary>Overrides computed severities with those configured in spof.yml. The most specific rule pattern applies.</summary>
 internal static class StatedLevels
 {
     public static Assessment Apply(Assessment assessment, SpofSettings settings) =>

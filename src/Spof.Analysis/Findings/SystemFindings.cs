@@ -2,7 +2,7 @@ using Spof.Analysis.CutSets;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>Everything worth saying about an analysed system, ranked.</summary>
+/// <summary>Runs all system rules, merges their findings with those of the code rules, and sorts them by rank.</summary>
 internal static class SystemFindings
 {
     public static ImmutableArray<Finding> FindInSystem(SystemModel system, IEnumerable<TargetAnalysis> targets)
@@ -45,7 +45,9 @@ internal static class SystemFindings
         ];
     }
 
-    /// <summary>Nobody runs two of anything on a developer's machine; a third party is the same in production.</summary>
+    /// <summary>
+    /// Reduces a finding in a development setup to a note, except for third parties, which production also uses.
+    /// </summary>
     private static Finding OfStandIn(Finding finding, SystemModel system) =>
         finding is { Level: > FindingLevel.Note, Class: not FailureClass.ThirdParty }
         && WhyNotProduction(system.Targets.FirstOrDefault(t => t.Id == finding.TargetId)) is { } reason
@@ -64,17 +66,17 @@ internal static class SystemFindings
             _ => null,
         };
 
-    /// <summary>After a line of a template comes that of the value which was put there.</summary>
-    public static Finding WithValueHops(Finding finding) =>
-        finding.Chain.All(e => e.At.ValueAt is null)
-            ? finding
-            : finding with
-            {
-                Chain =
-                [
-                    .. finding.Chain.SelectMany(e =>
-                        e.At.ValueAt is { } value ? [e, e with { At = value, Text = "its value" }] : new[] { e }
-                    ),
-                ],
-            };
+    /// <summary>Adds the location of the substituted value after each piece of evidence that comes from a template.</summary>
+    public static Finding WithValueHops(Finding finding)
+    {
+        if (finding.Chain.All(e => e.At.ValueAt is null))
+        {
+            return finding;
+        }
+
+        var chain = finding.Chain.SelectMany(e =>
+            e.At.ValueAt is { } value ? [e, e with { At = value, Text = "its value" }] : new[] { e }
+        );
+        return finding with { Chain = [.. chain] };
+    }
 }

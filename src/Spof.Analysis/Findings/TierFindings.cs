@@ -5,12 +5,12 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// SPOF7040: a critical entry point cannot do without a component that the user declares less critical. Whoever runs that may take it away for hours; more
-/// instances of it change nothing. Only where both tiers are known: without a declared one there is nothing to say.
+/// Reports critical entry points that require a component with a less critical declared tier (SPOF7040). The operator of such a
+/// component may take it offline for hours, so more instances do not help. Components without a declared tier are skipped.
 /// </summary>
 internal sealed class TierFindings(TargetAnalysis analysis)
 {
-    /// <summary>Entry points of higher tiers may wait.</summary>
+    /// <summary>The highest tier number that counts as critical.</summary>
     private const int LeastCritical = 1;
 
     private readonly DeploymentTarget _target = analysis.Index.Target;

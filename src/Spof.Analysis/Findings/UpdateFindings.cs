@@ -3,7 +3,10 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>SPOF7007: several instances that a deployment replaces all at once. Only where a manifest asks for it: a default is no choice.</summary>
+/// <summary>
+/// Reports components whose instances are all replaced at once during a deployment (SPOF7007). A default strategy is not
+/// reported; the manifest must specify it.
+/// </summary>
 internal sealed class UpdateFindings(TargetAnalysis analysis)
 {
     private readonly DeploymentTarget _target = analysis.Index.Target;

@@ -3,17 +3,17 @@ using Spof.Analysis.CutSets;
 namespace Spof.Analysis.Findings;
 
 /// <summary>
-/// SPOF7009: a probe that fails with a dependency. SPOF7012: a proxy that notices only some failures. Both do harm where no cut set shows it: during a failover,
-/// and while an instance hangs.
+/// Reports probes that fail when a dependency fails (SPOF7009), and proxies that detect only some backend failures (SPOF7012).
+/// No cut set shows these problems, because they occur during a failover or while an instance hangs.
 /// </summary>
 internal sealed class WeaknessFindings(TargetAnalysis analysis)
 {
     public const string Probe = "SPOF7009";
 
-    /// <summary>Property of a finding about a probe: the number of dependencies whose failure fails the probe.</summary>
+    /// <summary>The finding property that holds the number of dependencies whose failure fails the probe.</summary>
     public const string CheckedDependencies = "checkedDependencies";
 
-    /// <summary>One for each probe and for each list of backends, however many dependencies or routes it has.</summary>
+    /// <summary>Returns one finding for each probe or backend list, regardless of its number of dependencies or routes.</summary>
     public IEnumerable<Finding> All() =>
         analysis
             .Index.Target.Dependencies.Where(d =>
@@ -28,9 +28,11 @@ internal sealed class WeaknessFindings(TargetAnalysis analysis)
         var (kind, reason, fix) = dependency.Weakness!;
         var component = analysis.Index.Components[analysis.Index.IndexOf(dependency.From)];
         var isProxy = kind == WeaknessKind.PartialFailover;
+        var ruleId = isProxy ? "SPOF7012" : Probe;
+        var chain = isProxy ? dependency.Evidence : [dependency.Evidence[^1], .. dependency.Evidence[..^1]];
         return new FindingDraft
         {
-            RuleId = isProxy ? "SPOF7012" : Probe,
+            RuleId = ruleId,
             Level = kind switch
             {
                 WeaknessKind.Liveness => JudgedLevel.Warning(
@@ -44,7 +46,7 @@ internal sealed class WeaknessFindings(TargetAnalysis analysis)
             NodeId = component.Id,
             NodeName = analysis.Index.Services.GetName(component.Id),
             Stops = false,
-            Chain = isProxy ? dependency.Evidence : [dependency.Evidence[^1], .. dependency.Evidence[..^1]],
+            Chain = chain,
             Witness = [component.Id],
             Confidence = Confidences.WeakestHop(dependency.Evidence),
             Fix = fix.ToString(),

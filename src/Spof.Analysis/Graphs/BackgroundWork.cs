@@ -1,15 +1,20 @@
 namespace Spof.Analysis.Graphs;
 
 /// <summary>
-/// Background dependencies (a hosted service, a message loop) never stop a request. They count where background work is what the
-/// entry point is for: a consumer, a scheduled job, a root workload. A declared entry point may mean either.
+/// Determines whether the background dependencies of a component (such as those of a hosted service) can take down its entry
+/// points. They never fail a request, so they count only for consumers, scheduled jobs and root workloads.
 /// </summary>
 internal static class BackgroundWork
 {
     internal enum Role
     {
+        /// <summary>Background work is incidental to the entry points of the component.</summary>
         Aside,
+
+        /// <summary>The user declared the entry point, and it may or may not rely on background work.</summary>
         Unknown,
+
+        /// <summary>Background work is the purpose of an entry point.</summary>
         Purpose,
     }
 

@@ -1,8 +1,8 @@
 namespace Spof.Analysis.Graphs;
 
 /// <summary>
-/// Members that callers name by themselves: separate components, which the linker joins under one that cannot fail, and single pods, whose id
-/// begins with that of their workload.
+/// Finds the cluster of a member that callers address directly. A member is either a separate component that the linker grouped
+/// under a component that cannot fail, or a single pod whose id starts with the id of its workload.
 /// </summary>
 internal sealed class ClusterMembers
 {
@@ -21,7 +21,7 @@ internal sealed class ClusterMembers
         }
     }
 
-    /// <summary>The cluster that goes on without this member; null for anything else.</summary>
+    /// <summary>Returns the cluster that stays up without this member; null if there is none.</summary>
     public Component? ClusterOf(Component member)
     {
         if (member.Id.LastIndexOf('#') is > 0 and var end && Find(member.Id[..end]) is { } workload && GoesOnByItself(workload))
@@ -36,7 +36,7 @@ internal sealed class ClusterMembers
 
     private Component? Find(string id) => _index.IndexOf(id) is >= 0 and var at ? _index.Components[at] : null;
 
-    /// <summary>Where a person must fail over, another address helps nobody: it takes no writes.</summary>
+    /// <summary>Returns false if failover is manual. Another address does not help then, because it accepts no writes.</summary>
     private static bool GoesOnByItself(Component cluster) =>
         cluster.Replication is not (ReplicationStyle.None or ReplicationStyle.Unknown)
         && cluster.Failover.Kind is FailoverKind.Automatic or FailoverKind.ActiveActive;

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.Graphs;
 
-/// <summary>Both ends of each dependency as numbers of components, looked up once for all modes and readings.</summary>
+/// <summary>Stores the source and the targets of each dependency as component indexes, which all graphs share.</summary>
 internal sealed class DependencyEnds
 {
     private readonly int[] _from;
@@ -19,7 +19,7 @@ internal sealed class DependencyEnds
             _from[d] = index.IndexOf(dependencies[d].From);
             foreach (var id in dependencies[d].Targets)
             {
-                // A target that is no component of this system cannot be lost in it.
+                // A target that is not a component of this system cannot fail in the analysis.
                 if (index.IndexOf(id) is >= 0 and var component)
                 {
                     _targets[next++] = component;
@@ -30,9 +30,9 @@ internal sealed class DependencyEnds
         }
     }
 
-    /// <summary>The component that needs, or -1 when there is none.</summary>
+    /// <summary>Returns the index of the dependent component, or -1 if it is not part of the system.</summary>
     public int From(int dependency) => _from[dependency];
 
-    /// <summary>Those targets that are components of the system.</summary>
+    /// <summary>Returns the indexes of the targets that are components of the system.</summary>
     public ReadOnlySpan<int> Targets(int dependency) => _targets.AsSpan(_start[dependency].._start[dependency + 1]);
 }

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.Graphs;
 
-/// <summary>The named failure domains of a target, and which encloses which.</summary>
+/// <summary>Assigns an index to each named failure domain of a target and records how the domains are nested.</summary>
 internal sealed class DomainIndex
 {
     private readonly Dictionary<string, int> _byId = new(StringComparer.Ordinal);
@@ -16,7 +16,7 @@ internal sealed class DomainIndex
             AddDomain(domain.Id, domain.Kind);
         }
 
-        // A share may name a domain that is declared nowhere else: it is one, without a parent.
+        // A placement can refer to a domain that is not declared. Such a domain has no parent.
         foreach (var placement in target.Components.SelectMany(c => c.Placements))
         {
             foreach (var share in placement.Shares)
@@ -29,7 +29,7 @@ internal sealed class DomainIndex
         Array.Fill(_parent, -1);
         foreach (var domain in domains)
         {
-            // Only a wider kind encloses a narrower one, so the walk upwards always ends.
+            // A parent must be of a wider kind, which rules out cycles.
             if (domain.ParentId is { } parentId && _byId.TryGetValue(parentId, out var parent) && _kinds[parent] > domain.Kind)
             {
                 _parent[_byId[domain.Id]] = parent;
@@ -41,15 +41,15 @@ internal sealed class DomainIndex
 
     public string IdOf(int domain) => _ids[domain];
 
-    /// <summary>-1 for an outermost one.</summary>
+    /// <summary>Returns the index of the enclosing domain, or -1 for an outermost domain.</summary>
     public int ParentOf(int domain) => _parent[domain];
 
     public DomainKind KindOf(int domain) => _kinds[domain];
 
-    /// <summary>Number of the domain with this id, or -1.</summary>
+    /// <summary>Returns the index of the domain with the specified id, or -1.</summary>
     public int IndexOf(string id) => _byId.GetValueOrDefault(id, -1);
 
-    /// <summary>The domain itself or the one around it that has this kind, or -1.</summary>
+    /// <summary>Returns the domain itself or its ancestor of the specified kind, or -1 if there is none.</summary>
     public int Enclosing(int domain, DomainKind kind)
     {
         while (domain >= 0 && _kinds[domain] < kind)
@@ -60,7 +60,7 @@ internal sealed class DomainIndex
         return domain >= 0 && _kinds[domain] == kind ? domain : -1;
     }
 
-    /// <summary>Marks these domains and everything inside them.</summary>
+    /// <summary>Returns a flag for each domain that is true for the specified domains and all domains inside them.</summary>
     public bool[] Within(IEnumerable<int> domains)
     {
         var marked = new bool[Count];

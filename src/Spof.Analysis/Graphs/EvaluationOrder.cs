@@ -1,8 +1,8 @@
 namespace Spof.Analysis.Graphs;
 
 /// <summary>
-/// The strongly connected components of a <see cref="MonotoneGraph"/> below the asked functions, what is needed first before what
-/// needs it (Tarjan 1972, without recursion). A vertex below FunctionCount is a function, above it a gate.
+/// Computes the strongly connected components (groups) of a <see cref="MonotoneGraph"/> that are reachable from the roots, with
+/// dependencies first (Tarjan 1972, iterative). Vertices below <c>FunctionCount</c> are functions; the others are gates.
 /// </summary>
 internal sealed class EvaluationOrder
 {
@@ -10,7 +10,7 @@ internal sealed class EvaluationOrder
     private readonly int[] _low;
     private readonly int[] _number;
 
-    // Vertices whose group is still open; the finished ones before them. Both fill one array from its two ends.
+    // Holds the vertices of completed groups from the start, and Tarjan's stack from the end.
     private readonly int[] _members;
     private readonly List<int> _ends = [];
     private readonly int[] _path;
@@ -40,7 +40,7 @@ internal sealed class EvaluationOrder
         }
     }
 
-    /// <summary>Group of each vertex, or -1 when no asked function reaches it.</summary>
+    /// <summary>The group of each vertex, or -1 if no root reaches it.</summary>
     public int[] GroupOf { get; }
 
     public int GroupCount => _ends.Count;

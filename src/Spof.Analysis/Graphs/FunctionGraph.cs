@@ -1,8 +1,9 @@
 namespace Spof.Analysis.Graphs;
 
 /// <summary>
-/// One mode of a target under one reading. A node is a <em>function</em> of a component: what it offers through any copy, and, where a
-/// primary is told apart, what only the primary offers. A gate is a dependency with alternatives, of which too few may be left.
+/// Represents the dependencies of a target in one mode, for the best or the worst case. A node is a <em>function</em> of a
+/// component: the service that any instance provides or, if the component has a distinct primary, the service that only the
+/// primary provides. A gate is a dependency with alternatives, which fails when too few of them are up.
 /// </summary>
 internal sealed class FunctionGraph : MonotoneGraph
 {
@@ -12,20 +13,20 @@ internal sealed class FunctionGraph : MonotoneGraph
 
     public required Reading Reading { get; init; }
 
-    /// <summary>Component of each function.</summary>
+    /// <summary>The component index of each function.</summary>
     public required int[] ComponentOf { get; init; }
 
-    /// <summary>For each component, the function that only its primary offers; the common one when no primary is told apart.</summary>
+    /// <summary>The primary function of each component, or its general function if it has no distinct primary.</summary>
     public required int[] PrimaryOf { get; init; }
 
     public required Redundancy[] Redundancy { get; init; }
 
-    /// <summary>The dependency that each need comes from.</summary>
+    /// <summary>The index of the dependency that each hard edge represents.</summary>
     public required int[] NeedDependency { get; init; }
 
     public required int[] GateDependency { get; init; }
 
-    /// <summary>True when the other mode asks the same of each component under the same reading.</summary>
+    /// <summary>Returns true if the other graph has the same structure, redundancy and entry point functions.</summary>
     public bool AsksTheSameAs(FunctionGraph other) =>
         HasSameStructureAs(other)
         && Redundancy.AsSpan().SequenceEqual(other.Redundancy)
@@ -35,7 +36,7 @@ internal sealed class FunctionGraph : MonotoneGraph
 
     public bool IsPrimary(int function) => function >= Index.Components.Length;
 
-    /// <summary>The function of an entry point's component that this mode asks for, or -1 when there is no such component.</summary>
+    /// <summary>Returns the function that an entry point requires in this mode, or -1 if its component does not exist.</summary>
     public int EntryFunction(EntryPoint entryPoint)
     {
         var component = Index.IndexOf(entryPoint.ComponentId);

@@ -4,10 +4,10 @@ namespace Spof.Analysis.Graphs;
 internal static class FunctionGraphBuilder
 {
     /// <param name="index">The target.</param>
-    /// <param name="mode">Which function of the entry points is asked about.</param>
-    /// <param name="reading">How unknown strength is read.</param>
-    /// <param name="withSoft">True to let soft dependencies count as well: what is down then, and not without, is degraded.</param>
-    /// <param name="withUnknown">True to count dependencies of unknown strength under either reading.</param>
+    /// <param name="mode">The mode to analyze.</param>
+    /// <param name="reading">Whether to assume the best or the worst case for unknown values.</param>
+    /// <param name="withSoft">True to include soft dependencies. A function that is down only with them is degraded.</param>
+    /// <param name="withUnknown">True to include dependencies of unknown strength even in the best case.</param>
     public static FunctionGraph Build(
         TargetIndex index,
         Mode mode,
@@ -51,7 +51,7 @@ internal static class FunctionGraphBuilder
                 continue;
             }
 
-            // A reader address is served by any copy, a writer address by the primary alone; other addresses offer what is asked for.
+            // Any instance serves a reader address, and only the primary serves a writer address. Others depend on the mode.
             var needsPrimary = NeedsPrimary(dependency, mode);
             children.Clear();
             foreach (var target in index.Dependencies.Targets(d))

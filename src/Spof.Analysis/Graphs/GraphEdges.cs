@@ -1,6 +1,6 @@
 namespace Spof.Analysis.Graphs;
 
-/// <summary>Collects the needs and gates of a <see cref="MonotoneGraph"/> in any order, and sorts them by the function that has them.</summary>
+/// <summary>Collects the hard edges and gates of a <see cref="MonotoneGraph"/> and sorts them by source function.</summary>
 internal sealed class GraphEdges(int functionCount)
 {
     private readonly List<(int From, int Child, int Dependency)> _needs = [];
@@ -23,10 +23,12 @@ internal sealed class GraphEdges(int functionCount)
 
     public int[] GateChild { get; private set; } = [];
 
-    /// <param name="from">The function that needs.</param>
-    /// <param name="threshold">Number of children that must be down to bring it down; 1 makes plain needs of them.</param>
-    /// <param name="children">Functions.</param>
-    /// <param name="dependency">Where it comes from.</param>
+    /// <param name="from">The dependent function.</param>
+    /// <param name="threshold">
+    /// The number of children that must be down to take it down. 1 adds a hard edge to each child.
+    /// </param>
+    /// <param name="children">The functions that it depends on.</param>
+    /// <param name="dependency">The index of the dependency in the target.</param>
     public void AddEdge(int from, int threshold, List<int> children, int dependency)
     {
         if (threshold == 1)
@@ -43,7 +45,7 @@ internal sealed class GraphEdges(int functionCount)
         }
     }
 
-    /// <summary>Ends adding. What one function has stays in the order in which it was added.</summary>
+    /// <summary>Fills the arrays after all edges are added. The edges of one function keep their insertion order.</summary>
     public void Sort()
     {
         foreach (var need in _needs)

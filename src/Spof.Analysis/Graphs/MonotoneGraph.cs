@@ -1,22 +1,22 @@
 namespace Spof.Analysis.Graphs;
 
 /// <summary>
-/// What is down because of what, as flat arrays and without names. A function is down when something of its own is lost, when a
-/// function that it needs is down, or when a gate of it is: enough of the gate's children are. May hold cycles.
+/// Represents how failures propagate, as flat arrays of indexes. A function is down if it fails itself, if the target of one of
+/// its hard edges is down, or if enough children of one of its gates are down. The graph can contain cycles.
 /// </summary>
 internal class MonotoneGraph
 {
     public required int FunctionCount { get; init; }
 
-    /// <summary>Needed functions of function f: <c>NeedChild[NeedStart[f] .. NeedStart[f + 1]]</c>.</summary>
+    /// <summary>The offsets into <see cref="NeedChild"/>. The edges of function f range from entry f to entry f + 1.</summary>
     public required int[] NeedStart { get; init; }
 
     public required int[] NeedChild { get; init; }
 
-    /// <summary>Gates of function f: <c>GateStart[f] .. GateStart[f + 1]</c>.</summary>
+    /// <summary>The index of each function's first gate. The gates of function f range from entry f to entry f + 1.</summary>
     public required int[] GateStart { get; init; }
 
-    /// <summary>Number of children that must be down for the gate to be.</summary>
+    /// <summary>The number of children that must be down for each gate to fail.</summary>
     public required int[] GateThreshold { get; init; }
 
     public required int[] GateChildStart { get; init; }
@@ -29,7 +29,7 @@ internal class MonotoneGraph
 
     public ReadOnlySpan<int> GateChildren(int gate) => GateChild.AsSpan(GateChildStart[gate]..GateChildStart[gate + 1]);
 
-    /// <summary>True when the other graph asks for the same things, so that one answer serves both.</summary>
+    /// <summary>Returns true if the other graph has the same edges and gates, so that both can share one result.</summary>
     public bool HasSameStructureAs(MonotoneGraph other) =>
         NeedChild.AsSpan().SequenceEqual(other.NeedChild)
         && NeedStart.AsSpan().SequenceEqual(other.NeedStart)

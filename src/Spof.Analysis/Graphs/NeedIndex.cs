@@ -1,6 +1,6 @@
 namespace Spof.Analysis.Graphs;
 
-/// <summary>Who needs whom in a target, for walks from a component up to all that it can bring down.</summary>
+/// <summary>Indexes the dependencies of a target in both directions, to find everything that a failure can affect.</summary>
 internal sealed class NeedIndex
 {
     private readonly int[] _ownStart;
@@ -35,13 +35,13 @@ internal sealed class NeedIndex
 
     public TargetIndex Index { get; }
 
-    /// <summary>By component, the positions of its entry points in the target.</summary>
+    /// <summary>The indexes of the entry points of each component.</summary>
     public ILookup<int, int> EntryPoints { get; }
 
-    /// <summary>Positions of the dependencies that a component has, ascending.</summary>
+    /// <summary>Returns the indexes of a component's dependencies, in ascending order.</summary>
     public ReadOnlySpan<int> DependenciesOf(int component) => _own.AsSpan(_ownStart[component].._ownStart[component + 1]);
 
-    /// <summary>Components with a dependency that names this one, however strong it is; one may come several times.</summary>
+    /// <summary>Returns the components that depend on this one with any strength. The result can contain duplicates.</summary>
     public ReadOnlySpan<int> UsersOf(int component) => _users.AsSpan(_userStart[component].._userStart[component + 1]);
 
     private static (int[] Start, int[] Values) ByComponent(List<(int Component, int Value)> pairs, int components)

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.Graphs;
 
-/// <summary>What the dependencies of a target say about why something is needed, which decides what helps against its loss.</summary>
+/// <summary>Examines why a component is required, which determines the fix for its failure.</summary>
 internal sealed class Needs
 {
     private readonly TargetIndex _index;
@@ -19,12 +19,12 @@ internal sealed class Needs
     }
 
     /// <summary>
-    /// False where, on every way from an entry point, all that speaks for the need of a service is its address in the settings of another one, whose code
-    /// nobody has read. Who has the address of a store needs the store.
+    /// Returns false if every path from an entry point to the component includes a dependency that is only inferred from an
+    /// address in configuration, without evidence in code. For a store, the address is sufficient evidence.
     /// </summary>
     public bool AreShown(int component) => _shown.Contains(component);
 
-    /// <summary>True for a cache whose callers have no other place to read from: what is missing there is lost.</summary>
+    /// <summary>Returns true for a cache whose callers have no other source for its data.</summary>
     public bool AreForOnlyCopy(int component) =>
         _index.Components[component].Kind == ComponentKind.Cache
         && _onComponent[component]
@@ -35,7 +35,7 @@ internal sealed class Needs
     private int GetProgram(int component) =>
         component >= 0 && _index.Components[component].PartOf is { } id ? _index.IndexOf(id) : component;
 
-    /// <summary>Returns true when the caller also requires something outside of its program from which it could read the data.</summary>
+    /// <summary>Returns true if the caller also requires a possible data source outside of its own program.</summary>
     private bool HasOtherSource(int caller, int program) =>
         _ofComponent[caller]
             .Where(d => d.Phase != Phase.Startup)

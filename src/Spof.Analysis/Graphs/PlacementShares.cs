@@ -1,9 +1,9 @@
 namespace Spof.Analysis.Graphs;
 
-/// <summary>How many instances of one component each named domain holds, seen at the level of each kind of domain.</summary>
+/// <summary>Records how many instances of one component each named domain holds, for each kind of domain.</summary>
 internal sealed class PlacementShares
 {
-    /// <summary>Stands for every instance, however many there are.</summary>
+    /// <summary>An instance count that represents all instances, however many there are.</summary>
     public const int All = int.MaxValue / 4;
 
     private static readonly Layout[] None = [];
@@ -33,16 +33,13 @@ internal sealed class PlacementShares
         }
     }
 
-    /// <summary>One placement rolled up to one kind: how many instances each domain holds.</summary>
-    /// <param name="Domains">Ascending.</param>
-    /// <param name="Instances">As many as domains.</param>
-    /// <param name="IsComplete">
-    /// True when every share lies in one of the domains: then all of them together hold whatever runs, also when nobody knows how
-    /// many instances that is.
-    /// </param>
+    /// <summary>Represents one placement, aggregated to one kind of domain.</summary>
+    /// <param name="Domains">The indexes of the domains, in ascending order.</param>
+    /// <param name="Instances">The number of instances in each of <paramref name="Domains"/>.</param>
+    /// <param name="IsComplete">True if the domains together hold all instances, even if their number is unknown.</param>
     internal readonly record struct Layout(int[] Domains, int[] Instances, bool IsComplete)
     {
-        /// <summary>Instances lost with the domains at these two positions, which may be the same.</summary>
+        /// <summary>Returns the number of instances in the domains at two positions, which can be equal.</summary>
         public int Lost(int i, int j)
         {
             var (domains, instances) = i == j ? (1, Instances[i]) : (2, Instances[i] + Instances[j]);
@@ -52,7 +49,12 @@ internal sealed class PlacementShares
         public int LostWith(int domain, int otherDomain)
         {
             var (i, j) = (Array.IndexOf(Domains, domain), Array.IndexOf(Domains, otherDomain));
-            return i < 0 && j < 0 ? 0 : Lost(i < 0 ? j : i, j < 0 ? i : j);
+            if (i < 0 && j < 0)
+            {
+                return 0;
+            }
+
+            return i >= 0 && j >= 0 ? Lost(i, j) : Lost(Math.Max(i, j), Math.Max(i, j));
         }
 
         public int LostWith(bool[] isLost)
@@ -70,16 +72,18 @@ internal sealed class PlacementShares
         }
     }
 
-    /// <summary>One layout per placement that names domains, in the domains that it names; those of providers have no probability and take no part.</summary>
+    /// <summary>
+    /// One layout for each placement, at its declared kind. Providers are omitted, because they have no probability.
+    /// </summary>
     public Layout[] AsDeclared { get; }
 
-    /// <summary>Those of every level.</summary>
+    /// <summary>The layouts for all kinds of domain.</summary>
     public IEnumerable<Layout> AllLayouts => _byKind.SelectMany(layouts => layouts);
 
-    /// <summary>One layout per placement that names domains, seen at one level; each describes the same instances in its own way.</summary>
+    /// <summary>Returns one layout for each placement with named domains. All of them describe the same instances.</summary>
     public ReadOnlySpan<Layout> Layouts(DomainKind kind) => _byKind[(int)kind];
 
-    /// <summary>Instances that are surely lost with both domains; the layout that knows most decides.</summary>
+    /// <summary>Returns the most instances that any layout loses with two domains. Pass -1 for no second domain.</summary>
     public int LostWith(DomainKind kind, int domain, int otherDomain)
     {
         var most = 0;
@@ -91,7 +95,7 @@ internal sealed class PlacementShares
         return most;
     }
 
-    /// <summary>Instances that are surely lost when all the marked domains are.</summary>
+    /// <summary>Returns the most instances that any layout loses when all flagged domains fail.</summary>
     public int LostWith(bool[] isLost) => AllLayouts.Select(layout => layout.LostWith(isLost)).DefaultIfEmpty().Max();
 
     private static Layout LayoutOf(Placement placement, DomainKind kind, DomainIndex domains)

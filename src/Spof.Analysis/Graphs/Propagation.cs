@@ -1,8 +1,8 @@
 namespace Spof.Analysis.Graphs;
 
 /// <summary>
-/// Follows a loss through the graph: which functions fall, in which round, and because of what. Down is the least fixpoint, so a
-/// cycle stands as long as nothing in it is lost. One instance answers many losses, one after the other.
+/// Propagates a failure through a graph and records which functions go down, in which round, and why. It computes the least fixed
+/// point, so a cycle stays up unless something takes down a member. An instance can be reused for many failures in sequence.
 /// </summary>
 internal sealed class Propagation
 {
@@ -22,8 +22,8 @@ internal sealed class Propagation
     private readonly List<int> _fallen = [];
     private int _run;
 
-    /// <param name="graph">What is down because of what.</param>
-    /// <param name="asked">Where given, only what it orders can fall, which is enough for questions about the functions it was made for.</param>
+    /// <param name="graph">The graph to propagate failures through.</param>
+    /// <param name="asked">Limits propagation to the vertices that its roots depend on; null for the whole graph.</param>
     public Propagation(MonotoneGraph graph, EvaluationOrder? asked = null)
     {
         _graph = graph;
@@ -47,21 +47,24 @@ internal sealed class Propagation
         _gateDown = new int[graph.GateCount];
     }
 
-    /// <summary>Everything that is down, in the order in which it fell.</summary>
+    /// <summary>The functions that are down after the last run, in the order in which they went down.</summary>
     public IReadOnlyList<int> Fallen => _fallen;
 
     public bool IsDown(int function) => _stamp[function] == _run;
 
-    /// <summary>0 for what was lost itself.</summary>
+    /// <summary>Returns the propagation round in which a function went down; 0 if it failed directly.</summary>
     public int RoundOf(int function) => _round[function];
 
-    /// <summary>The function whose fall brought this one down; -1 for what was lost itself.</summary>
+    /// <summary>Returns the function that took this one down; -1 if it failed directly.</summary>
     public int CauseOf(int function) => _cause[function];
 
-    /// <summary>Position in the needs by which it fell; ~gate when it fell by a gate; meaningless for what was lost itself.</summary>
+    /// <summary>
+    /// Returns the index of the hard edge that took the function down, or the bitwise complement of the gate index. The value is
+    /// meaningless if the function failed directly.
+    /// </summary>
     public int NeedOf(int function) => _need[function];
 
-    /// <summary>The functions that a fall went through, from one that is down by itself up to this one.</summary>
+    /// <summary>Returns the functions from the one that failed directly to the specified one.</summary>
     public List<int> WayTo(int function)
     {
         var way = new List<int>();
@@ -74,7 +77,7 @@ internal sealed class Propagation
         return way;
     }
 
-    /// <param name="lost">Functions that are down by themselves.</param>
+    /// <summary>Propagates the direct failure of the specified functions. Discards the result of the previous run.</summary>
     public void Run(IEnumerable<int> lost)
     {
         _run++;
@@ -124,7 +127,7 @@ internal sealed class Propagation
         _fallen.Add(function);
     }
 
-    // For each target the sources that point to it, and at which position they do.
+    // Returns the sources that point to each target, and the position of each such edge in the original array.
     private static (int[] Start, int[] Source, int[] Position) Reverse(
         int targets,
         int[] start,

@@ -1,11 +1,15 @@
 namespace Spof.Analysis.Graphs;
 
-/// <summary>How unknown values are read; every question is answered both ways.</summary>
+/// <summary>Specifies how unknown values are interpreted. Every analysis runs for both cases.</summary>
 internal enum Reading
 {
-    /// <summary>As many instances, as few needed ones and as soft dependencies as the inputs allow.</summary>
+    /// <summary>
+    /// Assumes the most instances, the fewest required instances and the softest dependencies that the inputs allow.
+    /// </summary>
     Favourable,
 
-    /// <summary>The other way round.</summary>
+    /// <summary>
+    /// Assumes the fewest instances, the most required instances and the hardest dependencies that the inputs allow.
+    /// </summary>
     Unfavourable,
 }

@@ -1,19 +1,19 @@
 namespace Spof.Analysis.Graphs;
 
-/// <summary>How many instances of a component can be lost before it stops, under one reading of what is unknown.</summary>
-/// <param name="Instances">Instances that run; <see cref="Many"/> when nothing bounds them.</param>
-/// <param name="Threshold">Lost instances that stop it, n − k + 1; <see cref="Never"/> when no number does.</param>
+/// <summary>Describes how many instances of a component can fail before it is down, in the best or the worst case.</summary>
+/// <param name="Instances">The number of running instances; <see cref="Many"/> if it has no known bound.</param>
+/// <param name="Threshold">The number of failures that take it down (n − k + 1); <see cref="Never"/> if no number does.</param>
 /// <param name="HasPrimary">
-/// True when one instance is told apart from its standbys: primary and replicas, and failover is not known to be automatic.
-/// Does not depend on the reading, so that both readings speak of the same events.
+/// True if the primary is modeled separately from its standbys, because failover is not known to be automatic. The value is the
+/// same in the best and the worst case, so that both use the same events.
 /// </param>
-/// <param name="PrimaryDecides">True when losing the primary alone stops writing, because no standby takes over by itself.</param>
+/// <param name="PrimaryDecides">True if the failure of the primary alone stops writes.</param>
 internal readonly record struct Redundancy(int Instances, int Threshold, bool HasPrimary, bool PrimaryDecides)
 {
-    /// <summary>True when the declared load needs more instances than the component itself does.</summary>
+    /// <summary>True if the declared load requires more instances than the component otherwise does.</summary>
     public bool LoadDecides { get; private init; }
 
-    /// <summary>True when writing goes on after the loss of the primary because a standby takes its place by itself, which may fail.</summary>
+    /// <summary>True if writes rely on an automatic failover, which can itself fail, when the primary fails.</summary>
     public bool TakesOver { get; private init; }
 
     public const int Many = 1_000_000;
@@ -21,8 +21,8 @@ internal readonly record struct Redundancy(int Instances, int Threshold, bool Ha
     public const int Never = int.MaxValue;
 
     /// <param name="component">The component.</param>
-    /// <param name="reading">How unknown values are read.</param>
-    /// <param name="mode">Function that is asked about: writing may need more instances than the others.</param>
+    /// <param name="reading">Whether to assume the best or the worst case for unknown values.</param>
+    /// <param name="mode">The mode to analyze. Writes can require more instances than reads.</param>
     public static Redundancy OfComponent(Component component, Reading reading, Mode mode = Mode.Read)
     {
         if (!component.CanFail)
@@ -70,20 +70,19 @@ internal readonly record struct Redundancy(int Instances, int Threshold, bool Ha
     }
 
     /// <summary>
-    /// True when instances share the load of the component. Of a primary with standbys one instance carries it all, and the next one
-    /// takes it over whole.
+    /// Returns true if the instances share the load. With a primary and standbys, one instance carries all of it.
     /// </summary>
     public static bool SharesLoad(Component component) => component.Replication != ReplicationStyle.PrimaryReplica;
 
     /// <summary>
-    /// A third party is lost as a whole: how many machines its owner runs is not ours to see. An outside host of another kind (a
-    /// managed database, a machine that no manifest describes) is ours, and its redundancy is known or not like that of any other.
+    /// Returns true for a third party, which fails as a whole because its instances are not visible. Other external hosts, such
+    /// as managed databases, have known or unknown redundancy like any other component.
     /// </summary>
     public static bool IsThirdParty(Component component) => component.Kind == ComponentKind.ThirdParty;
 
     /// <summary>
-    /// k = ⌈peak load ÷ (capacity of one · greatest utilisation)⌉ where both are declared. An autoscaler runs more instances at peak than
-    /// its minimum, so their number is known only where it is exact.
+    /// Returns ⌈peak load ÷ (capacity per instance · maximum utilization)⌉, or 0 if it is unknown. It requires an exact instance
+    /// count, because an autoscaler runs more than its minimum at peak load.
     /// </summary>
     private static int NeededForLoad(Component component) =>
         component is { Capacity: { Source: LoadSource.Declared } capacity, Instances.IsExact: true } && SharesLoad(component)
@@ -93,7 +92,7 @@ internal readonly record struct Redundancy(int Instances, int Threshold, bool Ha
     private static Count RequiredFor(Component component, Mode mode) =>
         mode == Mode.Write && component.RequiredToWrite is { } toWrite ? toWrite : component.Required;
 
-    // A lower bound is what is sure to run (an autoscaler may be at its minimum), so it is the number under both readings.
+    // Both cases use the lower bound of the instance count, because an autoscaler may be at its minimum.
     private static (int Instances, int Required) Fewest(Component component, Count required) =>
         (component.Instances.Min ?? component.Instances.Max ?? Many, required.Min ?? 1);
 

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.Graphs;
 
-/// <summary>A deployment target with its components and domains numbered in the order of their ids.</summary>
+/// <summary>Assigns indexes to the components and domains of a deployment target, in the order of their ids.</summary>
 internal sealed class TargetIndex
 {
     private readonly Dictionary<string, int> _componentByName;
@@ -9,7 +9,7 @@ internal sealed class TargetIndex
     private ServiceMap? _services;
 
     /// <param name="target">The target.</param>
-    /// <param name="domains">Its domains, where they are numbered already.</param>
+    /// <param name="domains">An existing index of the target's domains; null to create one.</param>
     public TargetIndex(DeploymentTarget target, DomainIndex? domains = null)
     {
         Target = target;
@@ -67,29 +67,29 @@ internal sealed class TargetIndex
 
     public DomainIndex Domains { get; }
 
-    /// <summary>Where the instances of each component lie.</summary>
+    /// <summary>The distribution of each component's instances over domains.</summary>
     public PlacementShares[] Shares { get; }
 
-    /// <summary>For each component, whether its background work is what an entry point is there for.</summary>
+    /// <summary>The role that background work has for the entry points of each component.</summary>
     public BackgroundWork.Role[] Background { get; }
 
     public DependencyEnds Dependencies { get; }
 
     /// <summary>
-    /// True when writing asks the same of each component as reading, however the unknown is read: no store tells its primary apart, and no address is
-    /// for readers alone. Then the answers about one are those about the other.
+    /// True if the read and write graphs are equivalent in both the best and the worst case, so that they can share results. That
+    /// holds when no store has a distinct primary and no dependency is limited to one mode.
     /// </summary>
     public bool WritesAsItReads => _writesAsItReads.Value;
 
-    /// <summary>Components with instances in this domain, ascending.</summary>
+    /// <summary>Returns the indexes of the components with instances in a domain, in ascending order.</summary>
     public IReadOnlyList<int> ComponentsIn(int domain) => _inDomain[domain] ?? (IReadOnlyList<int>)[];
 
-    /// <summary>Number of the component with this id or alias, or -1.</summary>
+    /// <summary>Returns the index of the component with the specified id or alias, or -1.</summary>
     public int IndexOf(string id) => _componentByName.GetValueOrDefault(id, -1);
 
     /// <summary>
-    /// Ids of components that are scheduled jobs and nothing else. The next run of a job is a new instance wherever there is room, so
-    /// losing one is no loss of the job.
+    /// Returns the ids of components whose entry points are all scheduled jobs. Each run starts a new instance on any host, so
+    /// the failure of an instance does not take down the job.
     /// </summary>
     private static HashSet<string> Jobs(DeploymentTarget target)
     {

@@ -7,20 +7,20 @@ using Spof.Analysis.SystemTrees;
 namespace Spof.Analysis.HigherOrders;
 
 /// <summary>
-/// Minimal cut sets of more than two losses, from decision diagrams over the fault tree of each entry point. Unknowns are read favourably:
-/// what is listed is certain.
+/// Computes minimal cut sets of more than two failures from decision diagrams of each entry point's fault tree. It assumes the
+/// best case for unknown values, so every listed cut set is certain.
 /// </summary>
 internal static class HigherOrderAnalysis
 {
-    /// <summary>Sets of three or more that are listed for one entry point and mode; more of them say nothing new to a reader.</summary>
+    /// <summary>The maximum number of cut sets of order three or higher that are listed for one entry point and mode.</summary>
     public const int Listed = 100;
 
-    /// <summary>Nodes of a diagram, of about 30 bytes, before an entry point is given up.</summary>
+    /// <summary>The maximum number of diagram nodes (about 30 bytes each) before the analysis of an entry point stops.</summary>
     private const int NodeLimit = 1 << 21;
 
     /// <param name="solutions">The solved modes of a target.</param>
-    /// <param name="maxOrder">Largest number of losses; up to 2 there is nothing to add to the solved families.</param>
-    /// <param name="cancellation">Ends the work early.</param>
+    /// <param name="maxOrder">The maximum number of failures in a cut set. The result is empty for 2 or less.</param>
+    /// <param name="cancellation">Cancels the analysis.</param>
     public static ImmutableArray<HigherOrderCutSets> CountCutSets(
         Dictionary<Mode, SolvedMode> solutions,
         int maxOrder,
@@ -50,7 +50,7 @@ internal static class HigherOrderAnalysis
             });
         }
 
-        // Entry points that go down together have the same sets, with a way of their own.
+        // Entry points with the same top event share their cut sets, but each has its own witnesses.
         var solved = new Dictionary<int, (FaultTreeSolution Solution, UnitTree Tree)>();
         var witnesses = new InstanceWitnesses(solution);
         return entryPoints.Select(
@@ -68,27 +68,32 @@ internal static class HigherOrderAnalysis
                     solved.Add(tree.TopOf(e), answer = (FaultTreeSolution.Solve(units.Tree, options, cancellation), units));
                 }
 
-                var sets = answer.Solution.CutSets;
-                return new HigherOrderCutSets
+                var result = new HigherOrderCutSets
                 {
                     EntryPointId = entryPoint.Id,
                     Mode = mode,
                     WhyNotComputed = answer.Solution.WhyNoCutSets,
-                    Counts = sets is null
-                        ? []
-                        : [.. Enumerable.Range(1, maxOrder).Select(o => new CutSetCount(o, CountOf(sets, o)))],
-                    CutSets = sets is null
-                        ? []
-                        :
-                        [
-                            .. Enumerable
-                                .Range(3, maxOrder - 2)
-                                .SelectMany(sets.OfOrder)
-                                .Take(Listed)
-                                .Select(s => answer.Tree.Failures(s))
-                                .Select(lost => new CutSet(lost, Verdict.Certain, witnesses.WitnessesOfLoss(lost, e), []))
-                                .Order(CutSetOrder.Instance),
-                        ],
+                    Counts = [],
+                    CutSets = [],
+                };
+                if (answer.Solution.CutSets is not { } sets)
+                {
+                    return result;
+                }
+
+                return result with
+                {
+                    Counts = [.. Enumerable.Range(1, maxOrder).Select(o => new CutSetCount(o, CountOf(sets, o)))],
+                    CutSets =
+                    [
+                        .. Enumerable
+                            .Range(3, maxOrder - 2)
+                            .SelectMany(sets.OfOrder)
+                            .Take(Listed)
+                            .Select(s => answer.Tree.Failures(s))
+                            .Select(failures => new CutSet(failures, Verdict.Certain, witnesses.WitnessesOfLoss(failures, e), []))
+                            .Order(CutSetOrder.Instance),
+                    ],
                 };
             }
         );

@@ -3,12 +3,12 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.HigherOrders;
 
-/// <summary>Shows how the loss of several instances travels to an entry point.</summary>
+/// <summary>Finds the path along which the failure of several instances propagates to an entry point.</summary>
 internal sealed class InstanceWitnesses(ModeSolution solution)
 {
     private readonly Propagation _propagation = new(solution.Graph, solution.Order);
 
-    /// <summary>Component ids from one that is down by itself up to that of the entry point.</summary>
+    /// <summary>Returns the component ids from a directly failed component to that of the entry point.</summary>
     public ImmutableArray<string> WitnessesOfLoss(ImmutableArray<FailureEvent> lost, int entryPoint)
     {
         var graph = solution.Graph;

@@ -6,8 +6,8 @@ using Spof.Text;
 namespace Spof.Analysis.HigherOrders;
 
 /// <summary>
-/// The tree of an entry point in which each event is one loss. "Three instances are lost" becomes "the first, the second and the third":
-/// so the order of a set is the number of its events, and a set that holds a smaller loss of the same instances is not minimal.
+/// Represents the fault tree of an entry point in which each basic event is exactly one failure. "Three instances fail" becomes
+/// an AND gate over three events. The order of a cut set is then its size, and failing more of the same instances is not minimal.
 /// </summary>
 internal sealed record UnitTree(FaultTree Tree, ImmutableArray<FailureEvent> Units)
 {
@@ -17,7 +17,7 @@ internal sealed record UnitTree(FaultTree Tree, ImmutableArray<FailureEvent> Uni
         var unitsOf = new Dictionary<FailureEvent, List<int>>();
         int[][] parts = [.. entryPoint.Events.Select(e => Losses(e.Failure))];
 
-        // An event of several losses is a gate over them. Those come before all other gates.
+        // An event with several failures becomes an AND gate. These gates precede all others.
         var (gates, nodeOf) = (new List<Gate>(), new int[parts.Length + entryPoint.Tree.Gates.Length]);
         for (var e = 0; e < parts.Length; e++)
         {
@@ -61,7 +61,7 @@ internal sealed record UnitTree(FaultTree Tree, ImmutableArray<FailureEvent> Uni
         }
     }
 
-    /// <summary>The losses of a cut set, sorted by class and node.</summary>
+    /// <summary>Converts a cut set of this tree to failure events, sorted by class and node.</summary>
     public ImmutableArray<FailureEvent> Failures(ImmutableArray<int> set) =>
         [
             .. set.GroupBy(u => Units[u])

@@ -4,14 +4,17 @@ using Spof.Analysis.Scenarios;
 
 namespace Spof.Analysis.JointLosses;
 
-/// <summary>What stops with each failure domain, third party, shared image or configuration, and with the data of each store.</summary>
+/// <summary>
+/// Computes the effect of each common-cause failure: a failure domain, a third party, a shared image or configuration, or the
+/// loss of a store's data.
+/// </summary>
 internal sealed class JointLossTable
 {
     private readonly TargetIndex _index;
     private readonly ImmutableArray<EntryPoint> _entryPoints;
     private readonly (ImmutableArray<Mode> Modes, Scenario Scenario)[] _scenarios;
 
-    /// <summary>Most images, configurations and data belong to one component, and are lost with the same effect.</summary>
+    /// <summary>Caches results by component, because most images, configurations and data affect only one component.</summary>
     private readonly Dictionary<int, JointLoss> _alone = [];
 
     private JointLossTable(TargetIndex index)
@@ -23,7 +26,7 @@ internal sealed class JointLossTable
             : [.. Modes.Serving.Select(m => (ImmutableArray.Create(m), new Scenario(index, m)))];
     }
 
-    /// <summary>One row for each thing that can be lost as a whole, by cause, what stops most entry points first.</summary>
+    /// <summary>Returns one result for each common-cause failure, by cause and then by most entry points down.</summary>
     public static ImmutableArray<JointLoss> TableOfLosses(TargetIndex index)
     {
         var table = new JointLossTable(index);
@@ -55,7 +58,7 @@ internal sealed class JointLossTable
         from c in Components(Redundancy.IsThirdParty)
         select LoseComponents(JointCause.ThirdParty, _index.Components[c].Id, _index.Components[c].Name, [c]);
 
-    /// <summary>Every instance runs what all take from one place, so redundancy inside a component does not count.</summary>
+    /// <summary>Analyzes bad deployments of shared images and configurations, which affect all instances at once.</summary>
     private IEnumerable<JointLoss> SharedParts() =>
         from part in Components(_ => true)
             .SelectMany(c => _index.Components[c].SharedParts, (c, part) => (Component: c, Part: part))
@@ -66,7 +69,7 @@ internal sealed class JointLossTable
         from c in Components(HoldsData)
         select LoseComponents(JointCause.DataLoss, _index.Components[c].Id, _index.Components[c].Name, [c]);
 
-    /// <summary>A cache is filled again, and what coordinates others finds out anew.</summary>
+    /// <summary>Returns true for stores other than caches and coordination services, which can rebuild their data.</summary>
     private static bool HoldsData(Component component) =>
         component.Kind.IsStore() && component.Kind is not (ComponentKind.Cache or ComponentKind.Coordination);
 

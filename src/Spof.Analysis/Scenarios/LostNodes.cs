@@ -3,18 +3,18 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Scenarios;
 
-/// <summary>What is gone.</summary>
-/// <param name="Ids">Ids of the components and domains, in order.</param>
-/// <param name="Components">Lost components, each with the number of instances that are gone.</param>
-/// <param name="Domains">True for each lost domain.</param>
+/// <summary>Represents the components and domains that fail in a simulation.</summary>
+/// <param name="Ids">The sorted ids of the components and domains.</param>
+/// <param name="Components">The number of failed instances, by component index.</param>
+/// <param name="Domains">A flag for each domain that is true if the domain fails.</param>
 internal sealed record LostNodes(ImmutableArray<string> Ids, Dictionary<int, int> Components, bool[] Domains)
 {
-    /// <summary>What falls because the rest of it cannot carry the load.</summary>
+    /// <summary>The components that go down because their remaining instances cannot carry the load.</summary>
     public OverloadsAfter Overloads { get; init; } = OverloadsAfter.None;
 
-    /// <param name="index">The target, with all fixes made that are tried out.</param>
-    /// <param name="nodes">What is lost.</param>
-    /// <param name="today">The target as it is. What a fix adds to a component is not lost with it; null for no fixes.</param>
+    /// <param name="index">The target, with all simulated fixes applied.</param>
+    /// <param name="nodes">The components and domains that fail.</param>
+    /// <param name="today">The target without fixes; null if there are none. Instances that a fix adds do not fail.</param>
     /// <exception cref="ArgumentException">The target has no such component or domain.</exception>
     public static LostNodes FromNodes(TargetIndex index, IReadOnlyList<LostNode> nodes, TargetIndex? today = null)
     {
@@ -71,13 +71,16 @@ internal sealed record LostNodes(ImmutableArray<string> Ids, Dictionary<int, int
         }
     }
 
-    /// <summary>The instances that go with a component as a whole.</summary>
+    /// <summary>Returns the number of instances that fail with a whole component, excluding those that a fix added.</summary>
     public static int InstancesOf(string id, Component changed, TargetIndex? today) =>
         today?.IndexOf(id) is >= 0 and var c && today.Components[c].Instances.Min is { } before && before < changed.Instances.Min
             ? before
             : Redundancy.Never;
 
-    /// <summary>The components of which one instance holds a pod, queue or topic for which a caller has no other; none for any other part.</summary>
+    /// <summary>
+    /// Returns the components of which one instance hosts a pod, queue or topic that a caller requires without an alternative.
+    /// The result is empty for any other component.
+    /// </summary>
     public static IEnumerable<int> HoldersOf(TargetIndex index, Component part)
     {
         if (
@@ -95,7 +98,7 @@ internal sealed record LostNodes(ImmutableArray<string> Ids, Dictionary<int, int
         return members.Select(index.IndexOf).Where(c => c >= 0);
     }
 
-    /// <summary>Nobody says which instances are gone, so that one of them may be the one that holds it.</summary>
+    /// <summary>Returns true if a hosting component loses any instance, because that one might host the component.</summary>
     private bool MayGoWithAnInstance(TargetIndex index, Component part) =>
         HoldersOf(index, part).Any(c => Components.GetValueOrDefault(c) > 0 || index.Shares[c].LostWith(Domains) > 0);
 }

@@ -3,7 +3,7 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Scenarios;
 
-/// <summary>What a set of losses overloads, for certain and possibly.</summary>
+/// <summary>Represents the certain and possible overloads that a set of failures causes.</summary>
 internal sealed class OverloadsAfter
 {
     private readonly HashSet<int> _certain = [];
@@ -11,7 +11,7 @@ internal sealed class OverloadsAfter
 
     public static OverloadsAfter None { get; } = new();
 
-    /// <summary>Certain ones first; a possible one is listed where it is not certain too.</summary>
+    /// <summary>The certain overloads, followed by those that are only possible.</summary>
     public ImmutableArray<(Overload Overload, Verdict Verdict)> Steps { get; private init; } = [];
 
     public static OverloadsAfter AfterLoss(TargetIndex index, LostNodes lost)

@@ -2,10 +2,13 @@ using Spof.Analysis.Graphs;
 
 namespace Spof.Analysis.Scenarios;
 
-/// <summary>How a component falls; <c>Cause</c> is the component that pulls it down, or -1.</summary>
+/// <summary>Describes the state of a component after a failure. <c>Cause</c> is the component that took it down, or -1.</summary>
 internal readonly record struct Fall(EntryPointState State, int Round, int Cause);
 
-/// <summary>One mode, followed three times: surely, possibly, and with soft dependencies. Answers one loss after the other.</summary>
+/// <summary>
+/// Simulates failures in one mode on three graphs: the best case, the worst case, and the best case with soft dependencies. An
+/// instance can be reused for many failures in sequence.
+/// </summary>
 internal sealed class Scenario
 {
     private readonly (EntryPointState State, FunctionGraph Graph, Propagation Propagation)[] _walks;
@@ -27,7 +30,7 @@ internal sealed class Scenario
             (state, graph, new Propagation(graph));
     }
 
-    /// <summary>Those that tell what is stopped, possibly stopped and degraded.</summary>
+    /// <summary>Builds the graphs that determine what is down, possibly down and degraded, in that order.</summary>
     public static FunctionGraph[] GraphsOf(TargetIndex index, Mode mode) =>
         [
             FunctionGraphBuilder.Build(index, mode, Reading.Favourable),
@@ -35,7 +38,7 @@ internal sealed class Scenario
             FunctionGraphBuilder.Build(index, mode, Reading.Favourable, withSoft: true),
         ];
 
-    /// <param name="downIn">The functions of a graph that are lost by themselves.</param>
+    /// <summary>Propagates a failure, given a callback that returns the directly failed functions of a graph.</summary>
     public void Lose(Func<FunctionGraph, IEnumerable<int>> downIn)
     {
         foreach (var (_, graph, propagation) in _walks)
@@ -50,7 +53,7 @@ internal sealed class Scenario
         return function < 0 ? EntryPointState.Up : FallOfFunction(function).State;
     }
 
-    /// <summary>Positions of the entry points that do not go on as before, each with its state; costs no more than what fell.</summary>
+    /// <summary>Returns the index and state of each affected entry point. It visits only the functions that are down.</summary>
     public IEnumerable<(int EntryPoint, EntryPointState State)> Hit() =>
         from walk in _walks
         from function in walk.Propagation.Fallen
@@ -65,8 +68,8 @@ internal sealed class Scenario
     }
 
     /// <summary>
-    /// Returns the components from a failed one up to this one, which must be affected, and the first dependency on that path whose
-    /// strength is unknown.
+    /// Returns the path from a failed component to the specified one, which must be affected, and the first dependency of unknown
+    /// strength on that path.
     /// </summary>
     public (List<int> Path, Dependency? Uncertain) Trace(int component)
     {

@@ -4,7 +4,7 @@ using Spof.Text;
 
 namespace Spof.Analysis.SystemTrees;
 
-/// <summary>What brings a function down by itself: losses of the component's instances, and of the domains that hold them.</summary>
+/// <summary>Builds the fault tree nodes for the direct failure of a component, through its instances or their domains.</summary>
 internal sealed class ComponentLoss(FunctionGraph graph, GateTable gates, EventScope scope)
 {
     private readonly DomainLoss _domains = new(graph.Index, gates, scope);
@@ -48,7 +48,7 @@ internal sealed class ComponentLoss(FunctionGraph graph, GateTable gates, EventS
             }
         }
 
-        // Without a bound there is always one more instance; unless each is needed.
+        // With an unbounded instance count, instance failures matter only if every instance is required.
         if (Has(EventScope.Instances) && (redundancy.Instances < Redundancy.Many || redundancy.Threshold == 1))
         {
             ways.AddRange(
@@ -66,8 +66,8 @@ internal sealed class ComponentLoss(FunctionGraph graph, GateTable gates, EventS
     }
 
     /// <summary>
-    /// Domains take s instances, and the rest is lost one by one: one way for each s. Where a primary is told apart, the domains take
-    /// the standbys first.
+    /// Returns one node for each number of instances that can fail with domains, in which the remaining instances fail
+    /// individually. If there is a distinct primary, the standbys are assumed to fail with the domains first.
     /// </summary>
     private List<int> InstancesAreLost(int component, bool withPrimary)
     {
@@ -106,13 +106,15 @@ internal sealed class ComponentLoss(FunctionGraph graph, GateTable gates, EventS
     }
 
     /// <summary>
-    /// Which domain holds the primary is not known: favourably it is only lost with all instances, unfavourably with any of them.
+    /// Returns the node for the failure of the primary. Its domain is unknown, so it fails with all instances in the best case
+    /// and with any instance in the worst case.
     /// </summary>
-    private int PrimaryIsLost(int component) =>
-        gates.Or(
-            Has(EventScope.Instances) ? Primary(component) : GateTable.Never,
-            _domains.Takes(component, graph.Reading == Reading.Favourable ? graph.Redundancy[component].Instances : 1)
-        );
+    private int PrimaryIsLost(int component)
+    {
+        var instanceFailure = Has(EventScope.Instances) ? Primary(component) : GateTable.Never;
+        var domainThreshold = graph.Reading == Reading.Favourable ? graph.Redundancy[component].Instances : 1;
+        return gates.Or(instanceFailure, _domains.Takes(component, domainThreshold));
+    }
 
     private int Primary(int component) =>
         gates.Event(new SystemEvent(SystemEventKind.Primary, Failure(component, 1) with { Role = "primary" }, component));

@@ -3,23 +3,23 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.SystemTrees;
 
 /// <summary>
-/// How many instances of a component are lost because domains are. Where it lies in several layouts (by host and by zone), the one
-/// that shows the larger loss counts.
+/// Builds the fault tree nodes for instances that fail with their domains. If a component has several layouts (such as by host
+/// and by zone), the one with the most failed instances applies.
 /// </summary>
 internal sealed class DomainLoss(TargetIndex index, GateTable gates, EventScope scope)
 {
     private static readonly DomainKind[] Kinds = [DomainKind.Host, DomainKind.Zone, DomainKind.Region];
     private readonly int[] _isGone = new int[index.Domains.Count];
 
-    /// <summary>The node "domains take at least so many instances of this component".</summary>
+    /// <summary>Returns the node for "at least this many instances of the component fail with their domains".</summary>
     public int Takes(int component, int instances) =>
         instances <= 0
             ? GateTable.Always
             : gates.Or(index.Shares[component].AsDeclared.Select(layout => Takes(layout, instances)));
 
     /// <summary>
-    /// The numbers of instances below <paramref name="limit"/> that domains may take, ascending, from 0. Sums of shares; all domains of
-    /// a layout together take whatever runs, which is no number.
+    /// Returns the instance counts below <paramref name="limit"/> that domain failures can take down, ascending from 0. The
+    /// failure of all domains of a layout is omitted, because it takes down all instances regardless of their number.
     /// </summary>
     public IEnumerable<int> Losses(int component, int limit)
     {
@@ -57,7 +57,7 @@ internal sealed class DomainLoss(TargetIndex index, GateTable gates, EventScope 
         var known = new Dictionary<(int, int), int>();
         return gates.Or(everything, From(0, instances, layout.Instances.Sum()));
 
-        // The domains from this one on take at least so many of those that they hold.
+        // Returns the node for "the domains from this position on take down at least the wanted number of instances".
         int From(int domain, int wanted, int held)
         {
             if (wanted <= 0)
@@ -84,12 +84,12 @@ internal sealed class DomainLoss(TargetIndex index, GateTable gates, EventScope 
         }
     }
 
-    /// <summary>The domain is lost, or one around it.</summary>
+    /// <summary>Returns the node for the failure of the domain or of any domain that contains it.</summary>
     private int IsGone(int domain)
     {
         if (_isGone[domain] == 0)
         {
-            // Kept one higher, so that 0 means not asked yet.
+            // The cache stores the node plus one, so that 0 means "not computed".
             _isGone[domain] =
                 1
                 + gates.Or(

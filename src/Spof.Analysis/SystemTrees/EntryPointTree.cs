@@ -2,12 +2,12 @@ using Spof.Analysis.FaultTrees;
 
 namespace Spof.Analysis.SystemTrees;
 
-/// <summary>What brings one entry point down.</summary>
-/// <param name="Tree">Its events have no probabilities.</param>
-/// <param name="Events">In the order of the events of the tree.</param>
+/// <summary>Represents the fault tree of one entry point.</summary>
+/// <param name="Tree">The fault tree, without probabilities.</param>
+/// <param name="Events">The system event for each basic event of the tree.</param>
 internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent> Events)
 {
-    /// <param name="probabilities">In the order of the events.</param>
+    /// <summary>Returns the fault tree with the specified probabilities, which are in the order of the events.</summary>
     public FaultTree WithProbabilities(ImmutableArray<double> probabilities) =>
         new(
             Tree.Name,
@@ -17,7 +17,7 @@ internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent
             Tree.Top
         );
 
-    /// <summary>True when the other one has the same events and gates.</summary>
+    /// <summary>Returns true if the other tree has the same events and gates.</summary>
     public bool IsSameAs(EntryPointTree other) =>
         Events.AsSpan().SequenceEqual(other.Events.AsSpan())
         && Tree.Gates.Length == other.Tree.Gates.Length
@@ -26,7 +26,7 @@ internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent
                 g.First.Threshold == g.Second.Threshold && g.First.Children.AsSpan().SequenceEqual(g.Second.Children.AsSpan())
             );
 
-    /// <summary>Numbers what lies below the top, events first.</summary>
+    /// <summary>Creates the tree below a node of a gate table.</summary>
     internal static EntryPointTree FromGates(GateTable gates, int top, string name)
     {
         if (top <= GateTable.Always)
@@ -36,7 +36,7 @@ internal sealed record EntryPointTree(FaultTree Tree, ImmutableArray<SystemEvent
 
         var (events, tree, _) = gates.Number([top]);
 
-        // A top event that is one basic event still is a gate.
+        // The top event must be a gate, even if it consists of one basic event.
         tree = tree.IsEmpty ? [new Gate(name, 1, [0])] : tree.SetItem(tree.Length - 1, tree[^1] with { Name = name });
         return new(
             new FaultTree(

@@ -1,7 +1,7 @@
 namespace Spof.Analysis.SystemTrees;
 
 /// <summary>
-/// Which events a system's fault tree holds. Cut sets are asked for one failure class at a time; the availability needs them all together.
+/// Specifies the events in the fault tree of a system. Cut sets use one failure class at a time; availability uses all of them.
 /// </summary>
 [Flags]
 internal enum EventScope
@@ -13,7 +13,7 @@ internal enum EventScope
     Regions = 8,
 
     /// <summary>
-    /// What only the availability knows of, and no cut set: a component that fails as a whole, and a standby that does not take over.
+    /// Whole-component failures and failed failovers. They count for availability but do not appear in cut sets.
     /// </summary>
     OnDemand = 16,
     Everything = Instances | Hosts | Zones | Regions | OnDemand,

@@ -3,12 +3,12 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.SystemTrees;
 
 /// <summary>
-/// The node "down" of each function of a graph. Down is the least fixpoint: a cycle of plain needs is one gate for all of its members,
-/// and a cycle through gates with alternatives is unrolled from nothing until no more can change.
+/// Builds the fault tree node for "down" of each function in a graph, as the least fixed point. A cycle of hard edges becomes one
+/// OR gate for all its members. A cycle through gates with alternatives is unrolled until it no longer changes.
 /// </summary>
 internal sealed class FunctionNodes
 {
-    /// <summary>Children that the unrolled gates of one cycle may have in all.</summary>
+    /// <summary>The maximum total number of children of the unrolled gates of one cycle.</summary>
     private const long LargestCycle = 5_000_000;
 
     private readonly FunctionGraph _graph;
@@ -50,7 +50,7 @@ internal sealed class FunctionNodes
 
     public int NodeOfFunction(int function) => _nodes[function];
 
-    /// <summary>A gate is named for the component that stops, the first one of a cycle.</summary>
+    /// <summary>Names each gate after the component that it takes down. A cycle gets the name of its first member.</summary>
     private void NameGates(ReadOnlySpan<int> members)
     {
         foreach (var function in members)
@@ -65,7 +65,7 @@ internal sealed class FunctionNodes
         }
     }
 
-    /// <summary>What brings the function down and is no part of the group.</summary>
+    /// <summary>Returns the nodes outside the group that take down the function, including its direct failure.</summary>
     private IEnumerable<int> Causes(int function, int group) =>
         _graph
             .Needs(function)
@@ -88,8 +88,8 @@ internal sealed class FunctionNodes
     }
 
     /// <summary>
-    /// A round takes all gates as the round before left them. Whatever is lost, each round brings down one gate more or none at all, so
-    /// there are no more rounds than gates.
+    /// Unrolls a cycle. Each round evaluates all gates on the results of the previous round. A round either fails at least one
+    /// more gate or changes nothing, so there are at most as many rounds as gates.
     /// </summary>
     private void Unroll(int[] members, int group)
     {
@@ -134,7 +134,9 @@ internal sealed class FunctionNodes
                 : _nodes[child];
     }
 
-    /// <summary>What the function reaches by plain needs inside of its group: causes from outside, and gates of the group.</summary>
+    /// <summary>
+    /// Follows hard edges within the group and returns the external causes and the group's gates that it reaches.
+    /// </summary>
     private (int Causes, int[] Gates) Reached(int start, int group)
     {
         var seen = new HashSet<int> { start };

@@ -4,15 +4,16 @@ using Spof.Analysis.FaultTrees.Compiling;
 namespace Spof.Analysis.SystemTrees;
 
 /// <summary>
-/// Events and gates in one numbering, what is needed before what needs it. Equal gates are one, and constants never get into a gate.
+/// Stores events and gates as numbered nodes, with children before their parents. Equal gates are shared, and constant children
+/// are folded.
 /// </summary>
-/// <param name="canHappen">False for events that are left out as if they never failed; null where all can.</param>
+/// <param name="canHappen">Returns false for events to treat as impossible; null if all events are possible.</param>
 internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
 {
     /// <summary>The node that never fails.</summary>
     public const int Never = 0;
 
-    /// <summary>The node that always does.</summary>
+    /// <summary>The node that always fails.</summary>
     public const int Always = 1;
 
     private readonly List<Node> _nodes = [new(0, [], null), new(0, [], null)];
@@ -23,10 +24,10 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
 
     public Node this[int node] => _nodes[node];
 
-    /// <summary>In the order in which they were added.</summary>
+    /// <summary>The events, in the order in which they were added.</summary>
     public IReadOnlyList<SystemEvent> Events => _events;
 
-    /// <summary>The node of this event, which is added when it is new.</summary>
+    /// <summary>Returns the node of an event, and adds it if it is new.</summary>
     public int Event(SystemEvent e)
     {
         if (canHappen?.Invoke(e) == false)
@@ -52,7 +53,7 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
         return AtLeast(all.Count, all);
     }
 
-    /// <summary>Fails when so many of the children do; a child that comes twice counts twice.</summary>
+    /// <summary>Returns a node that fails when at least <paramref name="threshold"/> children fail. Duplicates count.</summary>
     public int AtLeast(int threshold, params IEnumerable<int> children)
     {
         var open = new List<int>();
@@ -75,7 +76,7 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
 
         if (threshold == 1 || threshold == open.Count)
         {
-            // "One of" and "all of" do not count, so a child that comes twice is there once.
+            // Duplicate children have no effect on OR and AND gates.
             var isOr = threshold == 1;
             open = Distinct(open);
             threshold = isOr ? 1 : open.Count;
@@ -88,7 +89,7 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
         return open.Count == 1 ? open[0] : Gate(threshold, [.. open]);
     }
 
-    /// <summary>Names a gate; the first name stays.</summary>
+    /// <summary>Sets the name of a node, unless it already has one.</summary>
     public void Name(int node, string name)
     {
         if (node > Always)
@@ -99,7 +100,7 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
 
     public string? NameOf(int node) => _names.GetValueOrDefault(node);
 
-    /// <summary>The nodes and all that they need, ascending: what is needed before what needs it. Constants are left out.</summary>
+    /// <summary>Returns the nodes and their descendants, with children before their parents. Constants are omitted.</summary>
     public List<int> Below(params IEnumerable<int> tops)
     {
         var below = new List<int>();
@@ -127,21 +128,14 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
         return below;
     }
 
-    /// <summary>
-    /// Copies the nodes and what they need to another table, without the events and gates that cannot happen: the gates above them become
-    /// simpler.
-    /// </summary>
-    /// <returns>The new nodes, in the same order.</returns>
+    /// <summary>Copies the nodes and their descendants to another table. Nodes that are not kept never fail there.</summary>
+    /// <returns>The new nodes, in the order of <paramref name="tops"/>.</returns>
     public int[] CopyTo(GateTable other, IReadOnlyList<int> tops, Func<int, bool> isKept)
     {
         var moved = new Dictionary<int, int> { [Never] = Never, [Always] = Always };
         foreach (var node in Below(tops))
         {
-            var (threshold, children, happening) = _nodes[node];
-            var copy =
-                !isKept(node) ? Never
-                : happening is null ? other.AtLeast(threshold, children.Select(c => moved[c]))
-                : other.Event(happening);
+            var copy = isKept(node) ? CopyNode(_nodes[node]) : Never;
             moved.Add(node, copy);
             if (_names.TryGetValue(node, out var name))
             {
@@ -150,10 +144,13 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
         }
 
         return [.. tops.Select(t => moved[t])];
+
+        int CopyNode(Node node) =>
+            node.Event is null ? other.AtLeast(node.Threshold, node.Children.Select(c => moved[c])) : other.Event(node.Event);
     }
 
-    /// <summary>What lies below the nodes in the form of a fault tree, with events first.</summary>
-    /// <returns>Events, gates, and the new number of each node.</returns>
+    /// <summary>Renumbers the nodes and their descendants for a fault tree, with events before gates.</summary>
+    /// <returns>The events, the gates, and the new number of each node.</returns>
     public (ImmutableArray<SystemEvent> Events, ImmutableArray<Gate> Gates, Dictionary<int, int> NumberOf) Number(
         IReadOnlyList<int> tops
     )
@@ -212,6 +209,6 @@ internal sealed class GateTable(Func<SystemEvent, bool>? canHappen = null)
         return _nodes.Count - 1;
     }
 
-    /// <summary>An event, or a gate that fails when <paramref name="Threshold"/> of its children do.</summary>
+    /// <summary>Represents an event, or a gate that fails when <paramref name="Threshold"/> of its children fail.</summary>
     internal readonly record struct Node(int Threshold, ImmutableArray<int> Children, SystemEvent? Event);
 }

@@ -2,36 +2,38 @@ namespace Spof.Analysis.SystemTrees;
 
 internal enum SystemEventKind
 {
-    /// <summary>So many of a component's interchangeable instances are lost, or the third party is.</summary>
+    /// <summary>A number of a component's interchangeable instances fail, or a third party fails.</summary>
     Instances,
 
-    /// <summary>The instance that takes the writes is lost.</summary>
+    /// <summary>The instance that accepts writes fails.</summary>
     Primary,
 
-    /// <summary>A named domain is lost.</summary>
+    /// <summary>A named domain fails.</summary>
     Domain,
 
-    /// <summary>A domain that no input names, with too many instances of one component in it, is lost.</summary>
+    /// <summary>A domain that no input names, and that holds too many instances of one component, fails.</summary>
     UnnamedDomain,
 
-    /// <summary>The component fails as a whole, whatever its instances do.</summary>
+    /// <summary>The component fails as a whole, independently of its instances.</summary>
     Whole,
 
-    /// <summary>The primary is lost and no standby has taken over.</summary>
+    /// <summary>The automatic failover to a standby fails.</summary>
     NoTakeover,
 }
 
-/// <summary>One basic event of a system's fault tree. It has no probability: figures are attached by whoever has some.</summary>
-/// <param name="Kind">What happens.</param>
-/// <param name="Failure">The same as cut sets name it; its count is the order that the event adds to a cut set.</param>
-/// <param name="Place">Number of the component, or of the named domain.</param>
-/// <param name="Rung">For <see cref="SystemEventKind.Instances"/>: how many of how many.</param>
+/// <summary>Represents a basic event in the fault tree of a system. Callers supply its probability separately.</summary>
+/// <param name="Kind">The kind of the event.</param>
+/// <param name="Failure">The failure as it appears in cut sets. Its count is added to the order of a cut set.</param>
+/// <param name="Place">The index of the component or of the named domain.</param>
+/// <param name="Rung">
+/// For <see cref="SystemEventKind.Instances"/>, the number of failed instances and the size of the pool.
+/// </param>
 internal sealed record SystemEvent(SystemEventKind Kind, FailureEvent Failure, int Place, Rung Rung = default)
 {
-    /// <summary>Events are looked up many times, and their place tells most of them apart; to hash the names in them would cost more than all else.</summary>
+    /// <summary>Omits the strings, because events are looked up often and the index distinguishes most of them.</summary>
     public override int GetHashCode() => HashCode.Combine(Kind, Place, Failure.Class, Rung);
 
-    /// <summary>Unique in its tree.</summary>
+    /// <summary>The display name, which is unique within a tree.</summary>
     public string Name =>
         Kind switch
         {
@@ -47,13 +49,13 @@ internal sealed record SystemEvent(SystemEventKind Kind, FailureEvent Failure, i
 }
 
 /// <summary>
-/// At least <paramref name="Lost"/> of a pool of interchangeable instances are lost. When domains take instances with them, fewer have
-/// to be lost out of fewer, so a component has one such event for each number of instances that domains may take: a rung. Each rung
-/// happens whenever the one before does. To keep basic events independent, a rung stands for what it adds to the one before.
+/// Represents "at least <paramref name="Lost"/> instances of a pool fail". Domain failures reduce both numbers, so a component
+/// has one step for each number of instances that can fail with domains. Each step is implied by the previous one. To keep basic
+/// events independent, a step represents only the probability that it adds to the previous step.
 /// </summary>
-/// <param name="Lost">Instances that must be lost.</param>
-/// <param name="Pool">Out of so many.</param>
-/// <param name="WithPrimary">True when it only matters after the loss of the primary; then it adds to the rung that needs one loss more.</param>
-/// <param name="LostBefore">The same for the rung before; 0 for the first one.</param>
-/// <param name="PoolBefore">The same for the rung before.</param>
+/// <param name="Lost">The number of instances that must fail.</param>
+/// <param name="Pool">The number of instances in the pool.</param>
+/// <param name="WithPrimary">True if the primary must also fail. The step then adds to the one with one more failure.</param>
+/// <param name="LostBefore">The number of instances that must fail in the previous step; 0 for the first step.</param>
+/// <param name="PoolBefore">The pool size of the previous step.</param>
 internal readonly record struct Rung(int Lost, int Pool, bool WithPrimary = false, int LostBefore = 0, int PoolBefore = 0);

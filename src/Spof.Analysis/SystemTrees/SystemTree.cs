@@ -3,8 +3,8 @@ using Spof.Analysis.Graphs;
 namespace Spof.Analysis.SystemTrees;
 
 /// <summary>
-/// One mode of a deployment target under one reading as a coherent fault tree with a top event for each entry point: "down" as
-/// <see cref="FunctionGraph"/> defines it, cycles unrolled, so that whatever solves fault trees answers questions about the system.
+/// Represents a <see cref="FunctionGraph"/> as a coherent fault tree with one top event for each entry point. Cycles are
+/// unrolled, so that any fault tree solver can analyze the system.
 /// </summary>
 internal sealed class SystemTree
 {
@@ -17,12 +17,12 @@ internal sealed class SystemTree
         _tops = tops;
     }
 
-    /// <summary>Everything that can happen in it.</summary>
+    /// <summary>All basic events of the tree.</summary>
     public IEnumerable<SystemEvent> Events => _gates.Events;
 
-    /// <param name="graph">The mode of the target under one reading.</param>
-    /// <param name="scope">What can be lost.</param>
-    /// <param name="canHappen">Of that, what is known beforehand to happen at times; null for all.</param>
+    /// <param name="graph">The graph of one mode of the target, for the best or the worst case.</param>
+    /// <param name="scope">The kinds of event to include.</param>
+    /// <param name="canHappen">Returns false for events that are known to be impossible; null to include all.</param>
     /// <exception cref="SystemTreeException">A cycle of dependencies with alternatives is too large to be unrolled.</exception>
     public static SystemTree FromGraph(FunctionGraph graph, EventScope scope, Func<SystemEvent, bool>? canHappen = null)
     {
@@ -32,28 +32,28 @@ internal sealed class SystemTree
         return new SystemTree(gates, [.. asked.Select(f => f < 0 ? GateTable.Never : functions.NodeOfFunction(f))]);
     }
 
-    /// <summary>The same number for entry points that go down together.</summary>
+    /// <summary>Returns the top node of an entry point. Entry points that always fail together share one node.</summary>
     public int TopOf(int entryPoint) => _tops[entryPoint];
 
-    /// <summary>The same system where some events cannot happen.</summary>
+    /// <summary>Returns the tree in which only the events that match the predicate can occur.</summary>
     public SystemTree Where(Func<SystemEvent, bool> canHappen) =>
         Events.All(canHappen) ? this : WhereNode(n => _gates[n].Event is not { } e || canHappen(e));
 
-    /// <summary>The same system without redundancy that is too good to be seen in a probability, see <see cref="UnseenGates"/>.</summary>
-    /// <param name="most">The greatest probability that an event may be given.</param>
+    /// <summary>Returns the tree without gates whose probability is negligible. See <see cref="UnseenGates"/>.</summary>
+    /// <param name="most">Returns an upper bound for the probability of an event.</param>
     public SystemTree WithoutUnseen(Func<SystemEvent, double> most)
     {
         var unseen = UnseenGates.GatesNotSeen(_gates, _tops, most);
         return unseen.Count == 0 ? this : WhereNode(n => !unseen.Contains(n));
     }
 
-    /// <summary>Adds everything to another table, which may hold other modes of the same system.</summary>
-    /// <returns>The node of each entry point there.</returns>
+    /// <summary>Copies the tree to another table, which can hold other modes of the same system.</summary>
+    /// <returns>The top node of each entry point in the other table.</returns>
     public int[] CopyTo(GateTable other) => _gates.CopyTo(other, _tops, _ => true);
 
     /// <summary>
-    /// The tree below one entry point. Events that bring it down alone stand at the top, and the rest need not know of them any more:
-    /// what is left there is redundancy, mostly in small parts that share nothing.
+    /// Returns the tree of one entry point. Events that take it down alone are moved directly below the top and removed from the
+    /// rest of the tree, which then mostly splits into small independent modules.
     /// </summary>
     public EntryPointTree Below(int entryPoint)
     {
@@ -81,7 +81,7 @@ internal sealed class SystemTree
         return new SystemTree(gates, _gates.CopyTo(gates, _tops, canHappen));
     }
 
-    /// <summary>Events from which only "one of" gates lead up to the top.</summary>
+    /// <summary>Returns the events that are connected to the top through OR gates only.</summary>
     private static HashSet<int> EventsOfOrs(GateTable gates, int top)
     {
         var found = new HashSet<int>();
@@ -106,5 +106,5 @@ internal sealed class SystemTree
     }
 }
 
-/// <summary>Why a system has no fault tree.</summary>
+/// <summary>The exception that is thrown when a system cannot be converted to a fault tree.</summary>
 internal sealed class SystemTreeException(string message) : Exception(message);

@@ -1,12 +1,12 @@
 namespace Spof.Analysis.SystemTrees;
 
 /// <summary>
-/// Gates that fail so rarely that no probability shows it: twenty-four switches that share nothing are never down together. They are
-/// what makes a tree large, and leaving one out changes the probability of a top event by its own at most.
+/// Finds gates whose probability is negligible, such as the joint failure of 24 independent switches. Such gates make a tree
+/// large, and removing one changes the probability of a top event by at most the probability of that gate.
 /// </summary>
 internal sealed class UnseenGates
 {
-    /// <summary>A million such gates change an availability by less than its last digit that is told.</summary>
+    /// <summary>Even a million gates with this probability do not change the last reported digit of an availability.</summary>
     private const double Unseen = 1e-18;
 
     private readonly GateTable _gates;
@@ -15,8 +15,8 @@ internal sealed class UnseenGates
     private UnseenGates(GateTable gates) => _gates = gates;
 
     /// <param name="gates">The tree.</param>
-    /// <param name="tops">The nodes asked about.</param>
-    /// <param name="most">The greatest probability that an event may be given; events are independent.</param>
+    /// <param name="tops">The top nodes to examine.</param>
+    /// <param name="most">Returns an upper bound for the probability of an event. Events must be independent.</param>
     public static HashSet<int> GatesNotSeen(GateTable gates, IEnumerable<int> tops, Func<SystemEvent, double> most)
     {
         var bounds = new UnseenGates(gates);
@@ -35,7 +35,8 @@ internal sealed class UnseenGates
     }
 
     /// <summary>
-    /// An upper bound: "at least t of them" is no more probable than their sum divided by t (Markov's inequality), whatever they share.
+    /// Returns an upper bound for the probability of a gate. By Markov's inequality, the probability that at least t children
+    /// fail is at most the sum of their probabilities divided by t, even if they are dependent.
     /// </summary>
     private double OfGate(int node)
     {
@@ -43,12 +44,13 @@ internal sealed class UnseenGates
         var sum = children.Sum(c => _most[c]);
         var bound = Math.Min(1, sum / threshold);
 
-        // The second bound is never below this one, which is cheap.
+        // The tighter bound is never below this cheap estimate, so it is computed only if it can be negligible.
         return threshold > 1 && AtLeast(threshold, sum) < Unseen ? Math.Min(bound, Apart(node)) : bound;
     }
 
     /// <summary>
-    /// Each child either fails by an event that no other child has, or by the rest of it. The first are independent; the rest is added up.
+    /// Returns a tighter bound. Each distinct event directly below the children is independent of the others, and the
+    /// probabilities of all remaining causes are added.
     /// </summary>
     private double Apart(int node)
     {
@@ -72,7 +74,7 @@ internal sealed class UnseenGates
         return AtLeast(_gates[node].Threshold, own) + rest;
     }
 
-    /// <summary>At least t of independent events: there are as many products of t different ones as sum^t / t! holds, or fewer.</summary>
+    /// <summary>Returns sum^t / t!, an upper bound for the probability that at least t independent events occur.</summary>
     private static double AtLeast(int threshold, double sum)
     {
         var bound = 1.0;

@@ -5,18 +5,18 @@ using Spof.Code.References;
 namespace Spof.Code.Caching;
 
 /// <summary>
-/// Keeps whole answers, by the question and by every file below the root of the repository: what is asked again while nothing has changed is
-/// neither read nor analysed again. Whatever goes wrong with it costs a scan and nothing else.
+/// Caches the complete result of a command, keyed by the request and by every file in the repository. I/O errors are treated as
+/// cache misses.
 /// </summary>
-/// <param name="options">What is scanned, and the folder of the cache.</param>
-/// <param name="question">All that decides the answer besides the files below the root and what is installed.</param>
+/// <param name="options">The scan options. <see cref="CodeReaderOptions.CacheFolder"/> must be set.</param>
+/// <param name="question">Everything that determines the result, other than the repository and the installed software.</param>
 public sealed class AnswerCache(CodeReaderOptions options, string question)
 {
     private readonly string _folder = options.CacheFolder
         ?? throw new ArgumentException("No cache folder is available.", nameof(options));
     private string? _key;
 
-    /// <summary>The answer to this question when it was last asked; null where something has changed since, or nothing can be told.</summary>
+    /// <summary>Returns the cached result; null if there is none, an input has changed, or the inputs cannot be read.</summary>
     public byte[]? Find(CancellationToken cancellationToken)
     {
         _key = Key(cancellationToken);
@@ -43,7 +43,7 @@ public sealed class AnswerCache(CodeReaderOptions options, string question)
         }
     }
 
-    /// <summary>Keeps the answer, unless a file has changed since <see cref="Find"/>.</summary>
+    /// <summary>Stores the result, unless a file has changed since the call to <see cref="Find"/>.</summary>
     public void Store(ReadOnlySpan<byte> answer, CancellationToken cancellationToken)
     {
         if (_key is null || Key(cancellationToken) != _key)
@@ -59,7 +59,7 @@ public sealed class AnswerCache(CodeReaderOptions options, string question)
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // As if there were no cache.
+            // Caching is best effort.
         }
     }
 

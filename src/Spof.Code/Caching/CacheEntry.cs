@@ -4,14 +4,14 @@ using System.Text;
 namespace Spof.Code.Caching;
 
 /// <summary>
-/// One file of the cache: a checksum over its key and its content, then the content. What does not fit its checksum was cut off, changed
-/// or put there under another name, and is no answer. Nobody but its owner can read it, so nobody else's file is taken for one.
+/// Reads and writes cache files. A file consists of a checksum of its key and content, followed by the content, so truncated,
+/// modified and renamed files are rejected. On Unix, files that other users can access are rejected too.
 /// </summary>
 internal static class CacheEntry
 {
     private const UnixFileMode Owner = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    /// <returns>The content, or null for a file that this did not write.</returns>
+    /// <returns>The content, or null if the checksum or the permissions of the file are invalid.</returns>
     /// <exception cref="IOException">There is no such file, or it cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>
     public static Stream? Open(string path, string key)
@@ -24,14 +24,17 @@ internal static class CacheEntry
 
         var bytes = new byte[file.Length];
         file.ReadExactly(bytes);
-        return
-            bytes.Length > SHA256.HashSizeInBytes
-            && Checksum(key, bytes.AsSpan(SHA256.HashSizeInBytes)).AsSpan().SequenceEqual(bytes.AsSpan(0, SHA256.HashSizeInBytes))
-            ? new MemoryStream(bytes, SHA256.HashSizeInBytes, bytes.Length - SHA256.HashSizeInBytes, writable: false)
-            : null;
+        const int HashSize = SHA256.HashSizeInBytes;
+        if (bytes.Length <= HashSize)
+        {
+            return null;
+        }
+
+        var isIntact = Checksum(key, bytes.AsSpan(HashSize)).AsSpan().SequenceEqual(bytes.AsSpan(0, HashSize));
+        return isIntact ? new MemoryStream(bytes, HashSize, bytes.Length - HashSize, writable: false) : null;
     }
 
-    /// <summary>Writes the file whole: another scan sees the old one or the new one.</summary>
+    /// <summary>Writes the file atomically, so that a concurrent scan sees either the old or the new content.</summary>
     public static void Write(string path, string key, ReadOnlySpan<byte> content)
     {
         using var file = new PendingFile(path, Owner);

@@ -1,11 +1,11 @@
 namespace Spof.Code.Caching;
 
-/// <summary>The folder in which scans keep what later ones may use.</summary>
+/// <summary>Creates and cleans up the cache folder.</summary>
 internal static class CacheFolder
 {
     private static readonly TimeSpan Kept = TimeSpan.FromDays(30);
 
-    /// <summary>Lines of the user's code are for the user alone.</summary>
+    /// <summary>Creates the folder. On Unix, only its owner has access, because entries contain lines of source code.</summary>
     public static void Create(string folder)
     {
         if (OperatingSystem.IsWindows())

@@ -6,8 +6,8 @@ using Spof.Model.Json;
 namespace Spof.Code.Caching;
 
 /// <summary>
-/// Keeps what reading the code gave, by the fingerprint of all that it was read from. Whatever goes wrong with it costs a scan and
-/// nothing else: it may be deleted, and two scans may use it at once. It holds no value of configuration; those files are read again.
+/// Caches the code model, keyed by a fingerprint of its inputs. The cache can be deleted or used by concurrent scans, and errors
+/// are treated as misses. It stores no configuration values; configuration files are read again on a hit.
 /// </summary>
 internal sealed class CodeModelCache
 {
@@ -25,13 +25,13 @@ internal sealed class CodeModelCache
         _cancellationToken = cancellationToken;
     }
 
-    /// <summary>Null where none is wanted, and where what was read cannot be told for sure: a build has its own inputs.</summary>
+    /// <summary>Returns null if caching is disabled or a build is used, because the inputs of a build are unknown.</summary>
     public static CodeModelCache? For(ScanRoot root, CodeReaderOptions options, CancellationToken cancellationToken) =>
         options is { CacheFolder: { } folder, IsExact: false, BinaryLog: null }
             ? new CodeModelCache(root, options, folder, cancellationToken)
             : null;
 
-    /// <summary>What an earlier scan of the same inputs gave; null when there was none.</summary>
+    /// <summary>Returns the model from an earlier scan of the same inputs; null if there is none.</summary>
     public CodeModel? Find()
     {
         _key = Fingerprint();
@@ -54,7 +54,7 @@ internal sealed class CodeModelCache
         }
     }
 
-    /// <summary>Keeps the result, unless an input has changed since <see cref="Find"/>.</summary>
+    /// <summary>Stores the model, unless an input has changed since the call to <see cref="Find"/>.</summary>
     public void Store(CodeModel model)
     {
         if (_key is null || Fingerprint() != _key)
@@ -70,7 +70,7 @@ internal sealed class CodeModelCache
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // A cache that cannot be written saves no time, and does no harm.
+            // Caching is best effort.
         }
     }
 

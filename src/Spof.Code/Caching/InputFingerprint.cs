@@ -7,13 +7,13 @@ using Spof.Code.References;
 namespace Spof.Code.Caching;
 
 /// <summary>
-/// One number for everything that decides what reading the code gives: the options, this version of the tool, the names and contents of
-/// all files below the root that reading may open, the restored packages and the installed SDKs. Rather too much than too little: what
-/// changes without need costs a scan, what does not change would cost a wrong answer.
+/// Computes a hash of every input of the code analysis: the options, the tool version, the names and contents of the repository's
+/// files, the restored packages and the installed SDKs. It errs on the side of including too much, because an unnecessary cache
+/// miss costs only time, but a stale hit gives a wrong result.
 /// </summary>
 internal static class InputFingerprint
 {
-    /// <summary>Folders whose content reading never opens.</summary>
+    /// <summary>The folders that the analysis never reads.</summary>
     private static readonly HashSet<string> SkippedFolders = new(StringComparer.OrdinalIgnoreCase)
     {
         ".git",
@@ -21,7 +21,7 @@ internal static class InputFingerprint
         "node_modules",
     };
 
-    /// <summary>Files whose content counts; of all others only that they are there.</summary>
+    /// <summary>The extensions of files whose content is hashed. For other files, only the name is hashed.</summary>
     private static readonly HashSet<string> ReadExtensions = new(StringComparer.OrdinalIgnoreCase)
     {
         ".cs",
@@ -41,10 +41,10 @@ internal static class InputFingerprint
         ".globalconfig",
     };
 
-    /// <summary>No reader takes a larger file, in bytes.</summary>
+    /// <summary>The size in bytes of the largest file that any reader accepts.</summary>
     private const long LargestText = 10 * 1024 * 1024;
 
-    /// <summary>Files that no reader opens: their length and time count instead of their content.</summary>
+    /// <summary>The extensions of binary files. Their length and timestamp are hashed instead of their content.</summary>
     private static readonly HashSet<string> BinaryExtensions = new(StringComparer.OrdinalIgnoreCase)
     {
         ".dll",
@@ -70,11 +70,11 @@ internal static class InputFingerprint
     };
 
     /// <param name="root">The repository.</param>
-    /// <param name="options">What is read of it.</param>
-    /// <param name="packageFolders">Where restored packages lie.</param>
-    /// <param name="ofAllFiles">True to cover what the readers of manifests and settings open as well, which may be any file.</param>
-    /// <param name="cancellationToken">Stops it.</param>
-    /// <returns>Hexadecimal digits; null when a folder cannot be read, so that nothing can be said.</returns>
+    /// <param name="options">The options of the analysis.</param>
+    /// <param name="packageFolders">The folders that contain restored packages.</param>
+    /// <param name="ofAllFiles">True to include all files, because any file can be a manifest or a settings file.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <returns>The hash in hexadecimal, or null if a folder cannot be read.</returns>
     public static string? FingerprintInputs(
         ScanRoot root,
         CodeReaderOptions options,
@@ -89,7 +89,7 @@ internal static class InputFingerprint
             Append(hash, $"{ToolVersion()} {options.SkipsEntries}");
             Append(hash, File.ReadAllText(ShippedLibraries.Index));
 
-            // A folder below the root is compiled with build files above it and with projects and files of its neighbours: all of the root counts.
+            // The whole root is hashed, because a subfolder is compiled with build files above it and with sibling projects.
             Append(hash, Path.GetRelativePath(root.Path, root.Folder));
             Append(
                 hash,
@@ -123,7 +123,7 @@ internal static class InputFingerprint
         }
     }
 
-    /// <summary>What tells this build of the readers from all others.</summary>
+    /// <summary>Returns a string that uniquely identifies this build of the analysis assemblies.</summary>
     public static string ToolVersion() =>
         string.Join(
             ' ',
@@ -132,7 +132,7 @@ internal static class InputFingerprint
             )
         );
 
-    /// <summary>Names of what is installed; a folder gets a new time when a version is added below it.</summary>
+    /// <summary>Appends the names and timestamps of the subfolders. Installing a version changes a folder's timestamp.</summary>
     private static void AppendFolders(IncrementalHash hash, string folder)
     {
         Append(hash, folder);
@@ -157,7 +157,7 @@ internal static class InputFingerprint
         var files = Files(new DirectoryInfo(root.Path), cache).ToArray();
         var contents = new ConcurrentDictionary<string, byte[]>(StringComparer.Ordinal);
         Parallel.ForEach(
-            // A link that leaves the root is not followed when reading either.
+            // The analysis does not follow links that lead outside the root either.
             files.Where(f =>
                 (ofAllFiles ? IsReadAsText(f) : ReadExtensions.Contains(f.Extension))
                 && (f.LinkTarget is null || root.Contains(f.FullName))
@@ -184,7 +184,9 @@ internal static class InputFingerprint
 
     private static bool IsReadAsText(FileInfo file) => !BinaryExtensions.Contains(file.Extension) && file.Length <= LargestText;
 
-    /// <summary>Empty for a file that cannot be opened: reading lists it and takes nothing from it.</summary>
+    /// <summary>
+    /// Returns the hash of a file, or an empty array if it cannot be opened. The analysis cannot use it either.
+    /// </summary>
     private static byte[] HashOf(string path)
     {
         try
@@ -198,7 +200,10 @@ internal static class InputFingerprint
         }
     }
 
-    /// <summary>All files in a fixed order, but for those whose paths are too long for anybody to open. Links to folders count by their names; where they lead inside the root, it is walked anyway.</summary>
+    /// <summary>
+    /// Enumerates all files in a deterministic order, except those whose paths are too long to open. Links to folders are not
+    /// followed, because a target inside the root is enumerated anyway.
+    /// </summary>
     private static IEnumerable<FileInfo> Files(DirectoryInfo folder, string? cache)
     {
         foreach (

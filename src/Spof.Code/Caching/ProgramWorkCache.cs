@@ -8,18 +8,18 @@ using Spof.Model.Json;
 namespace Spof.Code.Caching;
 
 /// <summary>
-/// Keeps for each program what following its entries gave last, so that a change walks only the programs that it is part of. Whatever goes wrong with it
-/// costs a walk and nothing else.
+/// Caches the latest entry point analysis of each program, so that a change reanalyzes only the programs that include it. Errors
+/// are treated as cache misses.
 /// </summary>
 internal static class ProgramWorkCache
 {
-    /// <summary>The folder of these entries inside of the cache.</summary>
+    /// <summary>The name of the cache subfolder that holds these entries.</summary>
     public const string Folder = "programs";
 
-    /// <param name="cache">Folder of the cache; null where none is wanted.</param>
-    /// <param name="project">Full path of the project file.</param>
-    /// <param name="source">What the walk would look at.</param>
-    /// <param name="follow">Walks.</param>
+    /// <param name="cache">The cache folder; null to disable caching.</param>
+    /// <param name="project">The full path of the project file.</param>
+    /// <param name="source">The input of the analysis, from which the cache key is computed.</param>
+    /// <param name="follow">Runs the analysis on a cache miss.</param>
     public static ProgramWork FindOrFollow(string? cache, string project, ProgramSource source, Func<ProgramWork> follow)
     {
         if (cache is null)
@@ -48,7 +48,7 @@ internal static class ProgramWorkCache
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            // A cache that cannot be written saves no time, and does no harm.
+            // Caching is best effort.
         }
 
         return work;
@@ -67,7 +67,7 @@ internal static class ProgramWorkCache
         }
     }
 
-    /// <summary>A record writes all its single values by itself; its lists are added.</summary>
+    /// <summary>Returns the strings that form the cache key. A record's ToString omits list items, so they are added.</summary>
     private static IEnumerable<string> TextsOf(ProgramSource source) =>
         [
             InputFingerprint.ToolVersion(),

@@ -2,15 +2,15 @@ using Spof.Code.Projects;
 
 namespace Spof.Code.Discovery;
 
-/// <summary>A C# project to read.</summary>
-/// <param name="Path">Full path.</param>
-/// <param name="Solution">Full path of the solution that lists it; null when none does.</param>
+/// <summary>Represents a C# project to analyze.</summary>
+/// <param name="Path">The full path of the project file.</param>
+/// <param name="Solution">The full path of the solution that lists the project; null if there is none.</param>
 internal sealed record DiscoveredProject(string Path, string? Solution);
 
 /// <summary>Finds the projects of a folder, a solution or a project file.</summary>
 internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExcluded)
 {
-    /// <summary>Project kinds that hold no program text of their own, or that another reader looks at.</summary>
+    /// <summary>The project types that are skipped without a gap, because they are not compiled or are read elsewhere.</summary>
     private static readonly HashSet<string> Silent = new(StringComparer.OrdinalIgnoreCase) { ".shproj", ".dcproj", ".projitems" };
 
     private readonly SortedDictionary<string, string?> _projects = new(ScanRoot.PathComparer);
@@ -21,17 +21,17 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
 
     public IReadOnlyList<Gap> Gaps => _gaps;
 
-    /// <summary>Full paths of the solutions that were read, those of the folder itself first.</summary>
+    /// <summary>The full paths of the solutions that were read, starting with those directly in the scanned folder.</summary>
     public IReadOnlyList<string> Solutions => _solutions;
 
-    /// <summary>Full paths of C# projects below the folder of a solution that it does not list, where only the solution was asked for.</summary>
+    /// <summary>If the target is a solution, the full paths of the C# projects below its folder that it does not list.</summary>
     public IReadOnlyList<string> Unlisted => _unlisted;
 
-    /// <summary>Full paths of all solutions that list a project.</summary>
+    /// <summary>Returns the full paths of all solutions that list a project.</summary>
     public IReadOnlyList<string> SolutionsOf(string project) => _listedBy.GetValueOrDefault(project, []);
 
-    /// <param name="target">Full path of a folder, a <c>.sln</c>, <c>.slnx</c>, <c>.slnf</c> or <c>.csproj</c>.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <param name="target">The full path of a folder, <c>.sln</c>, <c>.slnx</c>, <c>.slnf</c> or <c>.csproj</c>.</param>
+    /// <param name="cancellationToken">Cancels the search.</param>
     /// <returns>The projects, sorted by path.</returns>
     public async Task<IReadOnlyList<DiscoveredProject>> FindAsync(string target, CancellationToken cancellationToken)
     {
@@ -66,13 +66,13 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
         return [.. _projects.Select(p => new DiscoveredProject(p.Key, p.Value))];
     }
 
-    /// <summary>The manifests of the whole folder are read, so are all its projects: those of every solution and those that none lists.</summary>
+    /// <summary>Adds every project in the folder, listed in a solution or not, because all its manifests are read too.</summary>
     private async Task FindInFolderAsync(string folder, CancellationToken cancellationToken)
     {
         var files = GetFiles(folder).ToArray();
         var solutions = files.Where(IsSolution).ToArray();
 
-        // A filter beside a solution only repeats a part of it.
+        // A solution filter lists only a subset of a solution, so filters are skipped if there is a solution.
         if (solutions.Any(s => !IsFilter(s)))
         {
             solutions = [.. solutions.Where(s => !IsFilter(s))];

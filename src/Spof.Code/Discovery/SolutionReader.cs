@@ -6,7 +6,7 @@ using Spof.Code.Projects;
 
 namespace Spof.Code.Discovery;
 
-/// <summary>Reads which projects a solution (<c>.sln</c>, <c>.slnx</c>) or a filter of one (<c>.slnf</c>) lists.</summary>
+/// <summary>Reads the project list of a solution (<c>.sln</c>, <c>.slnx</c>) or a solution filter (<c>.slnf</c>).</summary>
 internal static class SolutionReader
 {
     private const long MaxBytes = 16 * 1024 * 1024;
@@ -19,10 +19,10 @@ internal static class SolutionReader
     };
 
     /// <param name="root">The scanned root.</param>
-    /// <param name="path">Full path of the solution.</param>
-    /// <param name="gaps">Receives a broken solution.</param>
-    /// <param name="cancellationToken">Stops the reading.</param>
-    /// <returns>The solution that the projects belong to and their full paths, whatever their language.</returns>
+    /// <param name="path">The full path of the solution or filter.</param>
+    /// <param name="gaps">Receives a gap if the file is invalid or cannot be read.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <returns>The path of the solution, and the full paths of its projects in any language.</returns>
     public static async Task<(string Solution, ImmutableArray<string> Projects)> ReadAsync(
         ScanRoot root,
         string path,
@@ -44,7 +44,7 @@ internal static class SolutionReader
 
             if (path.EndsWith(".slnx", StringComparison.OrdinalIgnoreCase))
             {
-                // Refuses document types and entities before the library sees the text.
+                // Rejects DTDs and entities before the solution serializer parses the file.
                 SafeXml.Load(path);
             }
 
@@ -125,7 +125,7 @@ internal static class SolutionReader
         return (solution, listed);
     }
 
-    /// <summary>Line of the first property of that name; 1 where it is written with escapes.</summary>
+    /// <summary>Returns the line of the first property with that name, or 1 if the name is written with escapes.</summary>
     private static int LineOf(string json, string property) =>
         json.AsSpan(0, Math.Max(0, json.IndexOf($"\"{property}\"", StringComparison.Ordinal))).Count('\n') + 1;
 }

@@ -9,10 +9,10 @@ using SpofAnalyzers.Flow;
 namespace Spof.Code.Entries;
 
 /// <summary>
-/// The calls that a program makes through its Dapr sidecar (SDK 1.18). One client serves all components and apps, so each call
-/// names its own dependency.
+/// Models the calls that a program makes through its Dapr sidecar (SDK 1.18). One client serves all Dapr components and apps, so
+/// the arguments of each call determine the dependency.
 /// </summary>
-/// <param name="idPrefix">The start of the IDs of the dependencies.</param>
+/// <param name="idPrefix">The prefix of the dependency ids.</param>
 internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
 {
     public const string StateStore = Technology.Dapr + "state";
@@ -21,7 +21,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
 
     private static readonly Server Sidecar = new("Dapr", null, ServerKind.Service);
 
-    /// <summary>The building block of each client method, without the suffix "Async". Its first argument names the component or app.</summary>
+    /// <summary>Maps each client method, without "Async", to its building block. The first argument names the target.</summary>
     private static readonly Dictionary<string, string> BuildingBlocks = new (string Technology, string Methods)[]
     {
         (
@@ -55,7 +55,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
     private readonly Dictionary<Instance, (RemoteDependency Dependency, string? Route)> _actors = [];
     private readonly HashSet<(bool IsSent, string? Topic, SyntaxNode At)> _messages = [];
 
-    /// <summary>The HTTP clients of the facts that have called the sidecar.</summary>
+    /// <summary>The declared HTTP clients that were found to call the sidecar.</summary>
     public HashSet<RemoteDependency> SidecarClients { get; } = [];
 
     public IEnumerable<CodeDependency> Dependencies =>
@@ -71,7 +71,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
             EvidenceMap.ToEvidence(message.At)
         ));
 
-    /// <summary>Returns the name of a component, app or topic; null if it is unknown or can be a secret.</summary>
+    /// <summary>Returns the name of a component, app or topic; null if it is unknown or may contain a secret.</summary>
     public static string? GetName(Value? value)
     {
         var text = value?.AsString
@@ -79,7 +79,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         return text is { Length: > 0 } && !text.Contains('{') && Redaction.Text(text) == text ? text : null;
     }
 
-    /// <summary>Adds the call of a component or app to a scope.</summary>
+    /// <summary>Adds a call to a Dapr component or app to the scope.</summary>
     public void AddCall(string technology, Value? name, SyntaxNode at, CallScope scope, string? route = null) =>
         AddCalls(technology, name, at, scope, route, ["Dapr.DaprException"]);
 
@@ -127,6 +127,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
     private static CodeDependency ToCodeDependency(List<Use> uses)
     {
         var (_, technology, name, key, _, _) = uses[0];
+        ImmutableArray<EndpointAddress> endpoints = name is null ? [] : [new(name)];
         return new()
         {
             Id = uses[0].Dependency.Id,
@@ -143,13 +144,13 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
                     _ => AddressOrigin.Unknown,
                 },
                 Key = key,
-                Endpoints = name is null ? [] : [new(name)],
+                Endpoints = endpoints,
             },
             Evidence = EvidenceMap.ToEvidence(uses.Select(use => use.At.GetLocation())),
         };
     }
 
-    /// <summary>Returns the arguments in the order of the parameters. A request object supplies those of its own creation.</summary>
+    /// <summary>Returns the arguments in parameter order. For a request object, returns the arguments that created it.</summary>
     private static List<Value> GetArguments(Call call)
     {
         var source = (call[0] as Instance)?.Origin is { Name: "CreateInvokeMethodRequest" or "BindingRequest" } request
@@ -359,7 +360,7 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
         }
     }
 
-    /// <summary>A place that names a component or app, directly or by the setting that holds its name.</summary>
+    /// <summary>Represents a reference in code to a Dapr component or app, by its name or by a configuration key.</summary>
     private sealed record Use(
         RemoteDependency Dependency,
         string Technology,

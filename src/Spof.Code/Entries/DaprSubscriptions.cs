@@ -4,7 +4,10 @@ using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Entries;
 
-/// <summary>Routes that the Dapr sidecar calls. One that subscribes to a topic is a consumer, and requires its component.</summary>
+/// <summary>
+/// Finds the routes that the Dapr sidecar calls. A route that subscribes to a topic is a consumer and requires its pub/sub
+/// component.
+/// </summary>
 internal sealed class DaprSubscriptions : IIntrinsic
 {
     private const string PubSubName = "pubsubname";
@@ -33,7 +36,9 @@ internal sealed class DaprSubscriptions : IIntrinsic
         return null;
     }
 
-    /// <summary>Adds what the sidecar calls before each route.</summary>
+    /// <summary>
+    /// Adds the Dapr calls that precede each route, and returns the entry points with subscribers as consumers.
+    /// </summary>
     public IEnumerable<Entry> Complete(IReadOnlyList<Entry> entries)
     {
         var consumers = entries.Where(entry => entry.Category == EntryCategory.Route && AddDeclaredCalls(entry)).ToHashSet();
@@ -58,7 +63,7 @@ internal sealed class DaprSubscriptions : IIntrinsic
         && (verb == method || verb == "ANY")
         && own.Equals(path, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Returns a member of an object, whatever the case of its name.</summary>
+    /// <summary>Returns the value of an object's member, ignoring the case of its name; null if there is none.</summary>
     private static Value? FindMember(Instance instance, string name) =>
         instance
             .Members.FirstOrDefault(member => member.Key.Split('.')[^1].Equals(name, StringComparison.OrdinalIgnoreCase))
@@ -74,7 +79,8 @@ internal sealed class DaprSubscriptions : IIntrinsic
     private static IEnumerable<Value> GetPaths(Instance subscription)
     {
         var routes = FindMember(subscription, "routes") as Instance;
-        var rules = routes is null ? [] : (FindMember(routes, "rules") as Instance)?.Contents.OfType<Instance>() ?? [];
+        var ruleList = routes is null ? null : FindMember(routes, "rules") as Instance;
+        var rules = ruleList?.Contents.OfType<Instance>() ?? [];
         return rules
             .Select(rule => FindMember(rule, "path"))
             .Append(routes is null ? null : FindMember(routes, "default"))
@@ -124,7 +130,9 @@ internal sealed class DaprSubscriptions : IIntrinsic
         _dapr.AddMessage(isSent: false, topic, at);
     }
 
-    /// <summary>Reads the subscriptions that a route returns. That route stands for those whose own route is unknown.</summary>
+    /// <summary>
+    /// Adds the subscriptions that <c>/dapr/subscribe</c> returns. It substitutes for handlers that are not found.
+    /// </summary>
     private List<Entry> AddListedSubscriptions(Entry list, IReadOnlyList<Entry> entries)
     {
         var subscriptions = FindSubscriptions(list.Result)

@@ -13,8 +13,8 @@ internal static class ProgramEntries
     /// <param name="source">The source code that the program runs.</param>
     /// <param name="declared">The dependencies of its projects.</param>
     /// <param name="project">The project file of the program.</param>
-    /// <param name="maxSteps">The steps that its call graph may take.</param>
-    /// <param name="cancellationToken">Cancels the work.</param>
+    /// <param name="maxSteps">The maximum number of steps for building the call graph.</param>
+    /// <param name="cancellationToken">Cancels the analysis.</param>
     public static ProgramWork Analyze(
         ProgramSource source,
         IEnumerable<CodeDependency> declared,
@@ -66,7 +66,7 @@ internal static class ProgramEntries
         };
     }
 
-    /// <summary>Maps a conjunction of settings; null if it is empty.</summary>
+    /// <summary>Converts a conjunction of setting terms to a linked condition; null if there are no terms.</summary>
     public static SettingCondition? Map(IEnumerable<ConditionTerm> terms) =>
         terms
             .Reverse()

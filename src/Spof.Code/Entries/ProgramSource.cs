@@ -3,7 +3,7 @@ using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Entries;
 
-/// <summary>All input of the analysis of a program's entry points. The same source always gives the same result.</summary>
+/// <summary>Holds all inputs of a program's entry point analysis. Equal inputs always give the same result.</summary>
 /// <param name="Name">The logical name of the program.</param>
 /// <param name="Compilations">The program, followed by the projects that run in its process.</param>
 /// <param name="Dependencies">The clients and connections of those projects.</param>
@@ -17,7 +17,7 @@ internal sealed record ProgramSource(
 {
     public SyntaxTree[] Trees { get; } = [.. Compilations.SelectMany(compilation => compilation.SyntaxTrees).Distinct()];
 
-    /// <param name="parts">The program, followed by the projects that it references.</param>
+    /// <summary>Creates the input from a program, followed by the projects that it references.</summary>
     public static ProgramSource FromParts(ProjectReading[] parts) =>
         new(
             parts[0].File.LogicalName,

@@ -4,7 +4,7 @@ using SpofAnalyzers.Flow;
 
 namespace Spof.Code.Entries;
 
-/// <summary>Joins the dependencies of a project with the types and calls through which code calls them.</summary>
+/// <summary>Associates the dependencies of a project with the types and calls through which the code uses them.</summary>
 internal static class RemoteDependencies
 {
     public static IEnumerable<RemoteDependency> FindIn(ProjectReading reading)
@@ -26,7 +26,7 @@ internal static class RemoteDependencies
 
         foreach (var connection in reading.Facts.Connections)
         {
-            // One that only the start needs stands before the one for all that runs later.
+            // A startup-only dependency, if any, comes first. The last one covers the calls after startup.
             foreach (var mapped in ConnectionMap.ToDependencies(connection, assembly, kind).TakeLast(1))
             {
                 if (Kept(mapped, reading) is { } dependency)
@@ -43,7 +43,7 @@ internal static class RemoteDependencies
     private static string[] AddressesOf(CodeDependency dependency) =>
         [.. new[] { dependency.Address.Key }.Concat(dependency.Address.Endpoints.Select(e => e.Host)).OfType<string>()];
 
-    /// <summary>The same dependency as the project keeps it, where another of that name may have taken its id.</summary>
+    /// <summary>Returns the project's matching dependency, whose id differs if it collided with another one.</summary>
     private static CodeDependency? Kept(CodeDependency mapped, ProjectReading reading) =>
         reading.Dependencies.FirstOrDefault(d => d.Id == mapped.Id && IsSame(d, mapped))
         ?? reading.Dependencies.FirstOrDefault(d => IsSame(d, mapped));

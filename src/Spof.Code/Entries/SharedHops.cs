@@ -2,8 +2,8 @@ using Spof.Code.Mapping;
 
 namespace Spof.Code.Entries;
 
-/// <summary>Makes the chains of a program, which pass the same places: each becomes a hop once. For one thread.</summary>
-/// <param name="entries">How many there are.</param>
+/// <summary>Creates the evidence chains of a program and shares the evidence for each syntax node. Not thread-safe.</summary>
+/// <param name="entries">The number of entry points, which determines the initial capacity.</param>
 internal sealed class SharedHops(int entries)
 {
     private const int UsualHops = 4;
@@ -22,7 +22,7 @@ internal sealed class SharedHops(int entries)
         return hop;
     }
 
-    /// <summary>One hop for each line that the places stand on.</summary>
+    /// <summary>Returns the evidence for the nodes, with one item for each distinct source line.</summary>
     public ImmutableArray<Evidence> Along(IEnumerable<SyntaxNode> places)
     {
         _lines.Clear();

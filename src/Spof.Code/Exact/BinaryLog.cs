@@ -4,17 +4,17 @@ using Microsoft.Build.Logging.StructuredLogger;
 
 namespace Spof.Code.Exact;
 
-/// <summary>Takes the compiler calls out of a binary log that a build of the user wrote (<c>-bl</c>). Nothing is run.</summary>
+/// <summary>Reads the compiler invocations from an MSBuild binary log (<c>-bl</c>) without running a build.</summary>
 internal static class BinaryLog
 {
     private const string CompilerTask = "Csc";
     private static readonly string[] CompilerNames = ["csc.dll", "csc.exe", "csc"];
 
-    /// <param name="path">Full path of the log.</param>
-    /// <param name="frameworks">For projects that build for several frameworks, the one to take, by full path.</param>
-    /// <param name="cancellationToken">Stops the reading.</param>
-    /// <returns>Compiler calls by full path of the project.</returns>
-    /// <exception cref="InvalidDataException">The file is no binary log, or it holds no call of the C# compiler.</exception>
+    /// <param name="path">The full path of the log.</param>
+    /// <param name="frameworks">The target framework to use for each multi-targeted project, by full project path.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <returns>The compiler invocations, by full project path.</returns>
+    /// <exception cref="InvalidDataException">The file is not a binary log, or contains no C# compiler invocation.</exception>
     public static IReadOnlyDictionary<string, CompilerInvocation> Read(
         string path,
         IReadOnlyDictionary<string, string> frameworks,
@@ -45,7 +45,7 @@ internal static class BinaryLog
             );
     }
 
-    // The reader sets fields of these events by their names.
+    // The log reader sets fields of these events by reflection, so trimming must keep them.
     [DynamicDependency(DynamicallyAccessedMemberTypes.NonPublicFields, typeof(BuildEventArgs))]
     [DynamicDependency(DynamicallyAccessedMemberTypes.NonPublicFields, typeof(BuildMessageEventArgs))]
     private static IEnumerable<CompilerInvocation> Invocations(string path, CancellationToken cancellationToken)
@@ -68,7 +68,7 @@ internal static class BinaryLog
         }
     }
 
-    /// <summary>What follows the compiler's name.</summary>
+    /// <summary>Returns the arguments that follow the name of the compiler.</summary>
     private static IReadOnlyList<string> ArgumentsOf(string commandLine)
     {
         var words = CommandLineParser.SplitCommandLineIntoArguments(commandLine, removeHashComments: false).ToArray();
@@ -78,7 +78,7 @@ internal static class BinaryLog
         return words[(compiler + 1)..];
     }
 
-    /// <summary>The output of a build for several frameworks lies in a folder named after each.</summary>
+    /// <summary>Returns true if the output path contains a folder that is named after the target framework.</summary>
     private static bool IsFor(string framework, IEnumerable<string> arguments) =>
         arguments.Any(a =>
             a.StartsWith("/out:", StringComparison.Ordinal)

@@ -2,11 +2,11 @@ using Spof.Code.References;
 
 namespace Spof.Code.Exact;
 
-/// <summary>How the build would call the compiler for one project.</summary>
-/// <param name="Project">Full path of the project.</param>
-/// <param name="IsRestored">True when the packages of the project were restored, so that the references are complete.</param>
-/// <param name="References">Full paths of the projects that it references; null where that is not told.</param>
-/// <param name="Arguments">The compiler's arguments.</param>
+/// <summary>Describes how the build invokes the compiler for one project.</summary>
+/// <param name="Project">The full path of the project.</param>
+/// <param name="IsRestored">True if the project's packages were restored, so that its references are complete.</param>
+/// <param name="References">The full paths of the referenced projects; null if they are unknown.</param>
+/// <param name="Arguments">The compiler arguments.</param>
 internal sealed record CompilerInvocation(
     string Project,
     bool IsRestored,
@@ -18,11 +18,13 @@ internal sealed record CompilerInvocation(
     private const string AssetsKey = "assets=";
     private const string ReferenceKey = "reference=";
 
-    /// <summary>The NuGet error codes of the project's last restore, such as NU1101. Empty if it succeeded or never ran.</summary>
+    /// <summary>
+    /// The NuGet error codes of the project's last restore, such as NU1101. Empty if it succeeded or never ran.
+    /// </summary>
     public IReadOnlyList<string> RestoreErrors { get; init; } = [];
 
-    /// <param name="lines">What <see cref="DesignTimeBuild"/> had the build write.</param>
-    /// <returns>Null when the lines name no project.</returns>
+    /// <param name="lines">The lines that the target of <see cref="DesignTimeBuild"/> wrote for one project.</param>
+    /// <returns>The invocation, or null if the lines name no project.</returns>
     public static CompilerInvocation? Parse(IReadOnlyList<string> lines)
     {
         string? project = null;

@@ -2,14 +2,15 @@ using System.Xml.Linq;
 
 namespace Spof.Code.Exact;
 
-/// <summary>A project to evaluate.</summary>
-/// <param name="Path">Full path.</param>
-/// <param name="TargetFramework">The framework to evaluate it for; null where it has only one.</param>
+/// <summary>Identifies a project to evaluate.</summary>
+/// <param name="Path">The full path of the project file.</param>
+/// <param name="TargetFramework">The target framework to evaluate; null if the project has only one.</param>
 internal readonly record struct ProjectToEvaluate(string Path, string? TargetFramework);
 
-/// <param name="Invocations">Compiler calls by full path of the project.</param>
-/// <param name="Failures">Codes of the errors by full path of the project.</param>
-/// <param name="IsSdkMissing">True when the SDK that is asked for is not installed, so that nothing was evaluated.</param>
+/// <summary>Represents the result of a design-time build.</summary>
+/// <param name="Invocations">The compiler invocations, by full project path.</param>
+/// <param name="Failures">The error codes, by full project path.</param>
+/// <param name="IsSdkMissing">True if the required SDK is not installed, so that nothing was evaluated.</param>
 internal sealed record DesignTimeResult(
     IReadOnlyDictionary<string, CompilerInvocation> Invocations,
     IReadOnlyDictionary<string, IReadOnlyList<string>> Failures,
@@ -17,9 +18,8 @@ internal sealed record DesignTimeResult(
 );
 
 /// <summary>
-/// Asks the user's own SDK how it would call the compiler: one child <c>dotnet msbuild</c> for all projects. It evaluates project files
-/// and runs targets of the repository, as an IDE does on opening it, but neither compiles nor restores, and writes into a folder of its
-/// own that is removed afterwards.
+/// Gets the compiler arguments of all projects from one <c>dotnet msbuild</c> process. Like an IDE, it evaluates project files
+/// and runs their targets, but it does not compile or restore. Its output goes to a temporary folder.
 /// </summary>
 internal sealed class DesignTimeBuild
 {
@@ -32,10 +32,10 @@ internal sealed class DesignTimeBuild
 
     private DesignTimeBuild(string scratch) => _scratch = scratch;
 
-    /// <param name="projects">The projects.</param>
-    /// <param name="workingFolder">Where the SDK is chosen; a <c>global.json</c> there or above counts.</param>
-    /// <param name="use">Reads what was written, before it is removed.</param>
-    /// <param name="cancellationToken">Ends the child with everything it has started.</param>
+    /// <param name="projects">The projects to evaluate.</param>
+    /// <param name="workingFolder">The working directory. A <c>global.json</c> in or above it selects the SDK.</param>
+    /// <param name="use">Processes the result before the temporary folder is deleted.</param>
+    /// <param name="cancellationToken">Terminates the process and its children.</param>
     /// <exception cref="System.ComponentModel.Win32Exception">The SDK could not be started.</exception>
     public static async Task<T> RunAsync<T>(
         IReadOnlyCollection<ProjectToEvaluate> projects,
@@ -54,7 +54,7 @@ internal sealed class DesignTimeBuild
     private void WriteFiles(IEnumerable<ProjectToEvaluate> projects)
     {
         Directory.CreateDirectory(Path.Join(_scratch, OutputFolder));
-        // The Base… property must stay: packages are found through it.
+        // BaseIntermediateOutputPath must not change, because the restored packages are found through it.
         Write(
             PropsFile,
             $"""
@@ -133,7 +133,7 @@ internal sealed class DesignTimeBuild
             "-p:ProvideCommandLineArgs=true",
             "-p:SkipCopyBuildProduct=true",
             "-p:ContinueOnError=ErrorAndContinue",
-            // Of a project that was built already the compile step would be skipped as up to date.
+            // Without this, the compile target of a project that is already built would be skipped as up to date.
             "-p:NonExistentFile=__NonExistentSubDir__/__NonExistentFile__",
             "-p:CustomBeforeMicrosoftCommonProps=" + Path.Join(_scratch, PropsFile),
             "-p:CustomAfterMicrosoftCommonTargets=" + Path.Join(_scratch, TargetsFile),

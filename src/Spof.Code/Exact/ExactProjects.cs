@@ -8,12 +8,12 @@ using SpofAnalyzers.Rules;
 namespace Spof.Code.Exact;
 
 /// <summary>
-/// Takes from a build what a project file means: from the SDK of the user or from a log of a build. What neither tells stays as read
-/// from source.
+/// Updates projects with the compiler arguments from a design-time build or a binary log. A project without such arguments keeps
+/// the values that were read from its project file.
 /// </summary>
 internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IReadOnlyDictionary<string, ProjectFile> projects)
 {
-    /// <summary>Asks the SDK.</summary>
+    /// <summary>Returns the projects, updated from a design-time build.</summary>
     public async Task<IReadOnlyDictionary<string, ProjectFile>> EvaluateAsync(CancellationToken cancellationToken)
     {
         var asked = projects.Values.Where(IsEvaluated).Select(p => new ProjectToEvaluate(p.Path, p.ChosenFramework)).ToArray();
@@ -32,8 +32,8 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
         }
     }
 
-    /// <summary>Reads a binary log.</summary>
-    /// <exception cref="InvalidDataException">The log cannot be read, or tells of none of the projects.</exception>
+    /// <summary>Returns the projects, updated from a binary log.</summary>
+    /// <exception cref="InvalidDataException">The log cannot be read or contains none of the projects.</exception>
     public IReadOnlyDictionary<string, ProjectFile> FromLog(string path, CancellationToken cancellationToken)
     {
         var frameworks = projects
@@ -66,17 +66,17 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
     private static bool IsEvaluated(ProjectFile project) =>
         project.Kind != ProjectKind.Test && !FileBasedApp.IsSourcePath(project.Path);
 
-    /// <summary>All projects as they were read, with the reason why nothing tells more of them.</summary>
+    /// <summary>Reports a gap and returns all projects as they were read from source, with the reason.</summary>
     private Dictionary<string, ProjectFile> FromSource(string at, string reason)
     {
         gaps.Add(new Gap(root.At(at), $"--exact: {reason}; all projects are read from source.", GapKind.Error));
         return projects.Values.ToDictionary(p => p.Path, p => p with { LoaderReason = reason }, ScanRoot.PathComparer);
     }
 
-    /// <param name="invocations">What the build tells, by the path of the project.</param>
-    /// <param name="loader">Who tells it.</param>
-    /// <param name="kind">What it means that a project is not told of.</param>
-    /// <param name="reason">Why it is not, by the path of the project.</param>
+    /// <param name="invocations">The compiler invocations, by project path.</param>
+    /// <param name="loader">The command-line option that supplied them: "exact" or "binlog".</param>
+    /// <param name="kind">The kind of gap to report for a project without an invocation.</param>
+    /// <param name="reason">Returns the reason why the project at a path has no invocation.</param>
     private Dictionary<string, ProjectFile> Apply(
         IReadOnlyDictionary<string, CompilerInvocation> invocations,
         string loader,
@@ -102,7 +102,7 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
         return exact;
     }
 
-    /// <summary>The project as the compiler would see it. What the reading of the project file did not understand is settled by this.</summary>
+    /// <summary>Returns the project as the compiler sees it. This replaces the gaps from reading the project file.</summary>
     private ProjectFile Apply(ProjectFile project, CompilerInvocation invocation, string loader)
     {
         var arguments = CSharpCommandLineParser.Default.Parse(invocation.Arguments, project.Directory, sdkDirectory: null);
@@ -120,6 +120,17 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
             );
         }
 
+        // A binary log already lists the sources that its build generated.
+        var generatedBefore = loader == "binlog" ? [] : project.GeneratedBefore;
+        var projectReferences = invocation.References is { } references
+            ?
+            [
+                .. references
+                    .Where(r => projects.ContainsKey(r) && !ScanRoot.PathComparer.Equals(r, project.Path))
+                    .Distinct(ScanRoot.PathComparer)
+                    .Order(StringComparer.Ordinal),
+            ]
+            : project.ProjectReferences;
         return project with
         {
             Loader = loader,
@@ -145,20 +156,11 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
                     .OfType<GeneratedSource>()
                     .OrderBy(g => g.Name, StringComparer.Ordinal),
             ],
-            // The log of a whole build names what that build generated.
-            GeneratedBefore = loader == "binlog" ? [] : project.GeneratedBefore,
-            // Both stand in generated sources now.
+            GeneratedBefore = generatedBefore,
+            // The generated sources now contain the global usings and the InternalsVisibleTo attributes.
             Usings = [],
             Friends = [],
-            ProjectReferences = invocation.References is { } references
-                ?
-                [
-                    .. references
-                        .Where(r => projects.ContainsKey(r) && !ScanRoot.PathComparer.Equals(r, project.Path))
-                        .Distinct(ScanRoot.PathComparer)
-                        .Order(StringComparer.Ordinal),
-                ]
-                : project.ProjectReferences,
+            ProjectReferences = projectReferences,
             CompilerReferences = invocation.IsRestored
                 ?
                 [
@@ -177,7 +179,7 @@ internal sealed class ExactProjects(ScanRoot root, ConcurrentBag<Gap> gaps, IRea
         };
     }
 
-    /// <summary>A source that the build generates or takes from a package: it makes the compilation whole and holds no fact.</summary>
+    /// <summary>Reads a source file from the build or from a package. It is compiled, but not analyzed.</summary>
     private GeneratedSource? Generated(string path, ProjectFile project, string loader, List<Gap> reported)
     {
         try

@@ -5,17 +5,17 @@ using Spof.Code.Discovery;
 namespace Spof.Code.Exact;
 
 /// <summary>
-/// Restores the packages of what is scanned, on request, with the user's own SDK and feeds: one child <c>dotnet</c> for all projects. This
-/// writes <c>obj</c> folders and the package folder, and evaluates the project files. Whatever fails is a gap, and the scan goes on.
+/// Restores the packages of all scanned projects in one <c>dotnet</c> process, with the user's SDK and feeds. This evaluates the
+/// project files and writes to <c>obj</c> folders and the package folder. Failures are reported as gaps.
 /// </summary>
 internal static class PackageRestore
 {
     private const string Option = "--restore: ";
 
     /// <param name="root">The scanned root.</param>
-    /// <param name="options">What is scanned.</param>
-    /// <param name="cancellationToken">Ends the child with everything it has started.</param>
-    /// <returns>What could not be restored. Only codes of errors are told: their text may quote a feed with its password.</returns>
+    /// <param name="options">The options that select the projects.</param>
+    /// <param name="cancellationToken">Terminates the process and its children.</param>
+    /// <returns>The restore failures. They include only error codes, because the text can contain a feed's password.</returns>
     public static async Task<ImmutableArray<Gap>> RunAsync(
         ScanRoot root,
         CodeReaderOptions options,
@@ -50,7 +50,7 @@ internal static class PackageRestore
         }
     }
 
-    /// <summary>The targets of NuGet take the projects as entry points of one graph.</summary>
+    /// <summary>Returns a project file that passes all projects to the NuGet targets as one restore graph.</summary>
     private static string ProjectFor(IEnumerable<string> projects) =>
         new XElement(
             "Project",
@@ -73,7 +73,7 @@ internal static class PackageRestore
             "-nodeReuse:false",
             "-v:q",
             "-clp:ErrorsOnly;NoSummary",
-            // "Skipped, the project may be invalid": else a project that cannot be opened would be passed over in silence.
+            // NU1503 ("Skipping restore for project") would otherwise hide a project that cannot be opened.
             "-warnAsError:NU1503",
         ];
 

@@ -2,10 +2,10 @@ using System.Text;
 
 namespace Spof.Code.Exact;
 
-/// <summary>Writes values into project files that are made for one run.</summary>
+/// <summary>Escapes values for generated MSBuild project files.</summary>
 internal static class ProjectText
 {
-    /// <summary>The path with all characters escaped that a project file would read as syntax.</summary>
+    /// <summary>Returns the path with all MSBuild and XML special characters escaped as <c>%XX</c>.</summary>
     public static string Escape(string path)
     {
         var escaped = new StringBuilder(path.Length);

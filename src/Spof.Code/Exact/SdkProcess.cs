@@ -5,21 +5,25 @@ using Spof.Text;
 
 namespace Spof.Code.Exact;
 
-/// <summary>What a child <c>dotnet</c> said.</summary>
-/// <param name="ExitCode">Its exit code.</param>
-/// <param name="Text">Output and errors. It quotes the repository and its feeds, addresses with passwords included: never to be shown.</param>
+/// <summary>Represents the output of a <c>dotnet</c> process.</summary>
+/// <param name="ExitCode">The exit code.</param>
+/// <param name="Text">Standard output and standard error. Never display it, because it can contain feed passwords.</param>
 internal sealed partial record SdkOutput(int ExitCode, string Text)
 {
-    /// <summary>How the host ends when the SDK that a <c>global.json</c> asks for, or any SDK, is absent; a shell keeps the last byte only.</summary>
+    /// <summary>
+    /// True if no SDK, or not the one in <c>global.json</c>, is installed. A shell keeps only the low exit byte.
+    /// </summary>
     public bool IsSdkMissing => (ExitCode & 0xFF) is 0x91 or 0x9B;
 
-    /// <summary>Codes of the errors by full path of the file that they name and of the project that was built, in the order of the output, each once.</summary>
+    /// <summary>
+    /// Returns the distinct error codes in output order, by the full path of the reported file and of its project.
+    /// </summary>
     public IReadOnlyDictionary<string, IReadOnlyList<string>> Errors()
     {
         var errors = new Dictionary<string, List<string>>(ScanRoot.PathComparer);
         foreach (Match line in ErrorLine().Matches(Text))
         {
-            // A project that cannot even be opened is named by the file alone; the project is then the one that asked for it.
+            // If a project cannot be opened, it is reported as the file, and the project is the one that requested it.
             foreach (
                 var file in new[] { line.Groups["file"].Value, line.Groups["project"].Value }
                     .Where(Path.IsPathFullyQualified)
@@ -38,7 +42,10 @@ internal sealed partial record SdkOutput(int ExitCode, string Text)
         return errors.ToDictionary(e => e.Key, e => (IReadOnlyList<string>)e.Value, ScanRoot.PathComparer);
     }
 
-    /// <summary>"/full/file(1,2): error NETSDK1004: text [/full/path.csproj]"; only the code is used, for the text is the repository's.</summary>
+    /// <summary>
+    /// Matches "/full/file(1,2): error NETSDK1004: text [/full/path.csproj]". The text is not captured, because the repository
+    /// controls it.
+    /// </summary>
     [GeneratedRegex(
         @"^[ \t]*(?<file>[^\n]*?)(\(\d[\d,]*\))?\s?: error (?<code>[A-Za-z]+\d+):.*?(\[(?<project>[^\]\n]+?proj)(::[^\]\n]*)?\])?\r?$",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture
@@ -46,13 +53,13 @@ internal sealed partial record SdkOutput(int ExitCode, string Text)
     private static partial Regex ErrorLine();
 }
 
-/// <summary>Runs the <c>dotnet</c> of the user as a child that ends with the scan.</summary>
+/// <summary>Runs the user's <c>dotnet</c> executable as a child process that is terminated when the scan ends.</summary>
 internal static class SdkProcess
 {
-    /// <param name="workingFolder">Where the SDK is chosen; a <c>global.json</c> there or above counts.</param>
-    /// <param name="arguments">Its arguments.</param>
-    /// <param name="cancellationToken">Ends the child with everything it has started.</param>
-    /// <exception cref="System.ComponentModel.Win32Exception">It could not be started.</exception>
+    /// <param name="workingFolder">The working directory. A <c>global.json</c> in or above it selects the SDK.</param>
+    /// <param name="arguments">The command-line arguments.</param>
+    /// <param name="cancellationToken">Terminates the process and its children.</param>
+    /// <exception cref="System.ComponentModel.Win32Exception">The process could not be started.</exception>
     public static async Task<SdkOutput> RunAsync(
         string workingFolder,
         IEnumerable<string> arguments,

@@ -3,12 +3,13 @@ using SpofAnalyzers.Code;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>Turns the address of a fact into the address of the model; the text is parsed for hosts and dropped.</summary>
+/// <summary>Converts an address fact to the code model. It keeps the parsed endpoints and discards the original text.</summary>
 internal static class AddressMap
 {
     public static CodeAddress ToCodeAddress(AddressFact fact, ConnectionProvider provider = ConnectionProvider.Unknown)
     {
         var endpoints = EndpointsOf(fact.Text, provider);
+        var defaultUnknownReason = fact.Key is null && endpoints.IsEmpty ? "the code contains no host name" : null;
         return new CodeAddress
         {
             Origin = fact.Source switch
@@ -22,8 +23,7 @@ internal static class AddressMap
             Key = fact.Key,
             Endpoints = endpoints,
             Otherwise = fact.Otherwise is { } other ? ToCodeAddress(other, provider) : null,
-            UnknownReason = fact.UnknownReason
-                ?? (fact.Key is null && endpoints.IsEmpty ? "the code contains no host name" : null),
+            UnknownReason = fact.UnknownReason ?? defaultUnknownReason,
             Evidence = EvidenceMap.ToEvidence([fact.Location, .. fact.Path]),
         };
     }

@@ -1,6 +1,8 @@
 namespace Spof.Code.Mapping;
 
-/// <summary>Joins a dependency that is only asked when another one has failed to that other one.</summary>
+/// <summary>
+/// Links each fallback dependency, which is called only after another one fails, to the dependency it replaces.
+/// </summary>
 internal static class AlternativeMap
 {
     public static ImmutableArray<CodeDependency> Join(IReadOnlyList<MappedDependency> dependencies)
@@ -26,20 +28,27 @@ internal static class AlternativeMap
             .Distinct()
             .Order(StringComparer.Ordinal)
             .ToImmutableArray();
-        return firsts.Contains(dependency.Id) ? dependency // The same provider asked again stands in for nobody.
-            : firsts.Length > 0 ? dependency with { AlternativeTo = firsts }
-            : dependency.Strength != Strength.Hard ? dependency
-            : dependency with
-            {
-                Strength = Strength.Unknown,
-                Unknowns =
-                [
-                    new Unknown(
-                        Unknown.Strength,
-                        $"'{dependency.Name}' is called only after another call fails, and the code does not show which one",
-                        EvidenceMap.ToEvidence(deciding[0].Location)?.At
-                    ),
-                ],
-            };
+        // Calling the same dependency again is a retry, not a fallback.
+        if (firsts.Contains(dependency.Id))
+        {
+            return dependency;
+        }
+
+        if (firsts.Length > 0)
+        {
+            return dependency with { AlternativeTo = firsts };
+        }
+
+        if (dependency.Strength != Strength.Hard)
+        {
+            return dependency;
+        }
+
+        var unknown = new Unknown(
+            Unknown.Strength,
+            $"'{dependency.Name}' is called only after another call fails, and the code does not show which one",
+            EvidenceMap.ToEvidence(deciding[0].Location)?.At
+        );
+        return dependency with { Strength = Strength.Unknown, Unknowns = [unknown] };
     }
 }

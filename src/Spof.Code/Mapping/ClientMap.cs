@@ -6,12 +6,12 @@ using SpofAnalyzers.Resilience;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>Turns HTTP and gRPC clients into dependencies.</summary>
+/// <summary>Converts HTTP and gRPC clients to dependencies.</summary>
 internal static class ClientMap
 {
     /// <summary>
-    /// One dependency for the client's own address and one for each other address that its calls name in full. A client that only
-    /// runs in development is none.
+    /// Returns one dependency for the client's base address and one for each other absolute address in its calls. The result is
+    /// empty for a client that is used only in development.
     /// </summary>
     public static IEnumerable<MappedDependency> ToDependencies(ClientFact client, string assembly, ProjectKind kind)
     {
@@ -61,7 +61,7 @@ internal static class ClientMap
         }
     }
 
-    /// <summary>Hosts of which the next is asked when one is away: each stands in for the one before it.</summary>
+    /// <summary>Returns one dependency for each hedging host. Each host is the fallback for the previous one.</summary>
     private static IEnumerable<MappedDependency> Routed(ClientFact client, HedgingRoutes routes, string id, ProjectKind kind)
     {
         var hosts = routes
@@ -73,26 +73,23 @@ internal static class ClientMap
         {
             var own = i == 0 ? id : id + "@" + Discriminator(address);
             var mapped = Dependency(client, own, address, client.Calls, kind, [location]);
-            var strength = mapped.Dependency.Strength;
+            var isHardWithFallback = mapped.Dependency.Strength == Strength.Hard && i < hosts.Length - 1;
+            var strength = isHardWithFallback ? Strength.Soft : mapped.Dependency.Strength;
             yield return mapped with
             {
-                Dependency = mapped.Dependency with
-                {
-                    Strength = strength == Strength.Hard && i < hosts.Length - 1 ? Strength.Soft : strength,
-                    AlternativeTo = before is null ? [] : [before],
-                },
+                Dependency = mapped.Dependency with { Strength = strength, AlternativeTo = before is null ? [] : [before] },
             };
             before = own;
         }
     }
 
     /// <param name="client">The client.</param>
-    /// <param name="id">Id of the dependency.</param>
-    /// <param name="address">What it leads to.</param>
-    /// <param name="calls">The calls that go there.</param>
-    /// <param name="kind">What the project builds.</param>
-    /// <param name="naming">What names the host, where the client does not.</param>
-    /// <param name="doubt">Why it is open whether anything needs the address, where not the calls leave it open.</param>
+    /// <param name="id">The id of the dependency.</param>
+    /// <param name="address">The address of the dependency.</param>
+    /// <param name="calls">The calls to that address.</param>
+    /// <param name="kind">The kind of the project.</param>
+    /// <param name="naming">The locations that specify the host, if the client does not.</param>
+    /// <param name="doubt">The reason for an unknown strength; null to derive it from the calls.</param>
     private static MappedDependency Dependency(
         ClientFact client,
         string id,
@@ -103,28 +100,28 @@ internal static class ClientMap
         string? doubt = null
     )
     {
-        var strength = StrengthOf(client, calls);
+        var strength = GetStrength(client, calls);
         var counted = strength == Strength.Hard ? MappedDependency.Deciding(calls) : calls;
+        var technology = client.IsGrpc ? Technology.Grpc : Technology.Http;
+        var access = counted.Count > 0 && counted.All(c => !c.IsUnsafe) ? Access.Read : Access.Both;
+        var usePhase = counted.Count == 0 ? UsePhase.Request : counted.Aggregate((UsePhase)0, (p, c) => p | c.Phase);
         return new MappedDependency(
             new CodeDependency
             {
                 Id = id,
-                Technology = client.IsGrpc ? Technology.Grpc : Technology.Http,
+                Technology = technology,
                 Name = client.Name,
                 Address = address,
                 Resilience = ResilienceMap.ToResilience(client, calls),
                 Strength = strength,
-                Access = counted.Count > 0 && counted.All(c => !c.IsUnsafe) ? Access.Read : Access.Both,
-                Phase = PhaseMap.ToPhase(
-                    counted.Count == 0 ? UsePhase.Request : counted.Aggregate((UsePhase)0, (p, c) => p | c.Phase),
-                    kind
-                ),
+                Access = access,
+                Phase = PhaseMap.ToPhase(usePhase, kind),
                 Evidence = EvidenceMap.ToEvidence(
                     client.IsMatchedByName,
                     [.. naming, client.Location, client.Registration, .. calls.Select(c => c.Location)]
                 ),
                 Unknowns =
-                    strength == Strength.Unknown && (doubt ?? ReasonOf(client, calls)) is { } reason
+                    strength == Strength.Unknown && (doubt ?? GetUnknownStrengthReason(client, calls)) is { } reason
                         ? [new Unknown(Unknown.Strength, reason, EvidenceMap.ToEvidence(client.Location)?.At)]
                         : [],
             },
@@ -133,39 +130,71 @@ internal static class ClientMap
     }
 
     /// <summary>
-    /// Hard when a failure of some call reaches its caller, soft when every call goes on with a substitute; unknown where nothing uses
-    /// the client. A fallback strategy around it may answer by itself or ask another host, which the call does not show.
+    /// Returns hard if the failure of any call reaches its caller, and soft if every call has a fallback value. The strength is
+    /// unknown for an unused client, and for a fallback strategy, which can either return a value or call another host.
     /// </summary>
-    private static Strength StrengthOf(ClientFact client, IReadOnlyList<CallSite> calls) =>
-        calls.Count == 0 ? Strength.Unknown
-        : calls.All(c => c.Outcome == CallOutcome.Substitutes) ? Strength.Soft
-        : client.Use != ClientUse.Used
-        || client.Resilience.HasFallback == true
-        || client.Routes is { UnknownReason: not null }
-        || !calls.Any(c => c.Fails)
-            ? Strength.Unknown
-        : Strength.Hard;
+    private static Strength GetStrength(ClientFact client, IReadOnlyList<CallSite> calls)
+    {
+        if (calls.Count == 0)
+        {
+            return Strength.Unknown;
+        }
 
-    /// <summary>Why it is not known whether the caller fails; null where the code only shows no call, as of a generated client.</summary>
-    private static string? ReasonOf(ClientFact client, IReadOnlyList<CallSite> calls) =>
-        client.Use != ClientUse.Used ? $"'{client.Name}' is registered, but the analyzed code never uses it"
-        : calls.FirstOrDefault(c => c.UnusedType is not null && c.Outcome != CallOutcome.Substitutes) is { UnusedType: { } type }
-        && !calls.Any(c => c.Fails)
-            ? $"the analyzed code never uses '{type}'"
-        : client.IsMatchedByName && calls.Count > 0 && calls.All(c => c.Outcome == CallOutcome.Unknown)
-            ? $"the calls of '{client.Name}' are matched by name only, so it is unknown whether the caller fails"
-        : calls.Count > 0 && !calls.Any(c => c.Fails)
-            ? $"a handler catches failures of '{client.Name}', and the code after it does not show whether the caller fails"
-        : calls.Count > 0 && client.Routes is { UnknownReason: { } reason }
+        if (calls.All(c => c.Outcome == CallOutcome.Substitutes))
+        {
+            return Strength.Soft;
+        }
+
+        var isUnknown =
+            client.Use != ClientUse.Used
+            || client.Resilience.HasFallback == true
+            || client.Routes is { UnknownReason: not null }
+            || !calls.Any(c => c.Fails);
+        return isUnknown ? Strength.Unknown : Strength.Hard;
+    }
+
+    /// <summary>
+    /// Returns the reason for an unknown strength; null if there are no visible calls, as for a generated client.
+    /// </summary>
+    private static string? GetUnknownStrengthReason(ClientFact client, IReadOnlyList<CallSite> calls)
+    {
+        if (client.Use != ClientUse.Used)
+        {
+            return $"'{client.Name}' is registered, but the analyzed code never uses it";
+        }
+
+        if (calls.Count == 0)
+        {
+            return null;
+        }
+
+        var failsCaller = calls.Any(c => c.Fails);
+        var callInUnusedType = calls.FirstOrDefault(c => c.UnusedType is not null && c.Outcome != CallOutcome.Substitutes);
+        if (callInUnusedType is { UnusedType: { } type } && !failsCaller)
+        {
+            return $"the analyzed code never uses '{type}'";
+        }
+
+        if (client.IsMatchedByName && calls.All(c => c.Outcome == CallOutcome.Unknown))
+        {
+            return $"the calls of '{client.Name}' are matched by name only, so it is unknown whether the caller fails";
+        }
+
+        if (!failsCaller)
+        {
+            return $"a handler catches failures of '{client.Name}', and the code after it does not show whether the caller fails";
+        }
+
+        return client.Routes is { UnknownReason: { } reason }
             ? $"a hedging handler sends the calls of '{client.Name}' to other hosts, and {reason}"
-        : calls.Count > 0 ? $"'{client.Name}' has a fallback, but the code does not show whether the fallback works without it"
-        : null;
+            : $"'{client.Name}' has a fallback, but the code does not show whether the fallback works without it";
+    }
 
-    /// <summary>What names the host comes first: the registration or construction, or the calls where only they do.</summary>
+    /// <summary>Returns the locations of the calls that specify the host; empty if the client itself specifies it.</summary>
     private static IEnumerable<Location> Naming(IReadOnlyList<CallSite> calls, bool isNamedByCalls) =>
         isNamedByCalls ? calls.Where(c => c.Address is not null).SelectMany(Named) : [];
 
-    /// <summary>The call, after the line of its address where that is another one.</summary>
+    /// <summary>Returns the location of a call, preceded by that of its address if the address is on another line.</summary>
     private static IEnumerable<Location> Named(CallSite call)
     {
         var (name, at) = (call.Address!.Location.GetLineSpan(), call.Location.GetLineSpan());
@@ -180,7 +209,7 @@ internal static class ClientMap
     private static string Discriminator(CodeAddress address) =>
         address.Key ?? (address.Endpoints.IsEmpty ? "unknown" : string.Join(',', Hosts(address)));
 
-    /// <summary>Paths below one host are one target.</summary>
+    /// <summary>Returns the distinct endpoints without their paths, because all paths on one host are one dependency.</summary>
     private static IEnumerable<string> Hosts(CodeAddress address) =>
         address.Endpoints.Select(e => (e with { Path = null, Database = null }).ToString()).Distinct();
 }

@@ -5,12 +5,12 @@ using SpofAnalyzers.Connections;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>Turns connections to databases, caches and brokers into dependencies.</summary>
+/// <summary>Converts connections to databases, caches and brokers to dependencies.</summary>
 internal static class ConnectionMap
 {
     /// <summary>
-    /// None for a connection that only exists in development; two for one that the start opens unguarded and that is used later with a
-    /// substitute: without it the host does not start, but goes on once it has.
+    /// Returns the dependencies of a connection; none if it is used only in development. A connection that is required at startup
+    /// but optional afterward yields a hard startup dependency, followed by a separate one for later use.
     /// </summary>
     public static IEnumerable<CodeDependency> ToDependencies(ConnectionFact connection, string assembly, ProjectKind kind)
     {
@@ -19,6 +19,12 @@ internal static class ConnectionMap
             yield break;
         }
 
+        var phase = connection.Library is { IsCachedAfterFirstUse: true }
+            ? Phase.Startup
+            : PhaseMap.ToPhase(connection.Phase, kind);
+        ImmutableArray<Unknown> unknowns = DoubtOf(connection) is { } reason
+            ? [new Unknown(Unknown.Strength, reason, EvidenceMap.ToEvidence(connection.Location)?.At)]
+            : [];
         var dependency = new CodeDependency
         {
             Id = $"code:{assembly}/{connection.Name}",
@@ -28,18 +34,14 @@ internal static class ConnectionMap
             Address = AddressMap.ToCodeAddress(connection.Address, connection.Server.Text),
             Resilience = ResilienceMap.ToResilience(connection),
             Strength = StrengthOf(connection),
-            Phase = connection.Library is { IsCachedAfterFirstUse: true }
-                ? Phase.Startup
-                : PhaseMap.ToPhase(connection.Phase, kind),
+            Phase = phase,
             IsOfOwnEndpoints = connection.IsOfOwnEndpoints,
             Sections = connection.Sections.Count == 0 ? null : [.. connection.Sections],
             IsDirect = connection
                 .Options.Concat(EndpointParser.Parse(connection.Address.Text ?? "", connection.Server.Text).Options)
                 .Contains(ConnectionOptions.Direct),
             Evidence = EvidenceMap.ToEvidence(connection.IsMatchedByName, [connection.Location, connection.Registration]),
-            Unknowns = DoubtOf(connection) is { } doubt
-                ? [new Unknown(Unknown.Strength, doubt, EvidenceMap.ToEvidence(connection.Location)?.At)]
-                : [],
+            Unknowns = unknowns,
         };
         if (!connection.FailsStart || dependency.Strength == Strength.Hard)
         {
@@ -86,9 +88,12 @@ internal static class ConnectionMap
             _ => Strength.Unknown,
         };
 
-    /// <summary>Why it is open whether anything needs the connection; null where something does, as far as the code shows.</summary>
+    /// <summary>Returns the reason why it is unknown whether the connection is required; null if there is none.</summary>
     private static string? DoubtOf(ConnectionFact connection) =>
-        connection.Use == ClientUse.Used ? connection.Library?.Doubt
-        : connection.UnusedType is { } type ? $"the analyzed code never uses '{type}'"
-        : $"'{connection.Name}' is configured, but the analyzed code never uses it";
+        connection switch
+        {
+            { Use: ClientUse.Used } => connection.Library?.Doubt,
+            { UnusedType: { } type } => $"the analyzed code never uses '{type}'",
+            _ => $"'{connection.Name}' is configured, but the analyzed code never uses it",
+        };
 }

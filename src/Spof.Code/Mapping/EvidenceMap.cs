@@ -4,15 +4,17 @@ using Microsoft.CodeAnalysis.Text;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>Turns places in code into evidence: position, and the line that stands there without its secrets.</summary>
+/// <summary>
+/// Converts code locations to evidence, which consists of the position and the source line with secrets masked.
+/// </summary>
 internal static class EvidenceMap
 {
     private const int MaxText = 100;
 
-    /// <summary>So much more than is shown that what is cut off cannot come into view when secrets before it are masked.</summary>
+    /// <summary>Far exceeds the display length, so that masking secrets cannot shift the truncated end into view.</summary>
     private const int MaxRead = 4_000;
 
-    /// <summary>Many facts pass the same lines.</summary>
+    /// <summary>Caches the display text by tree and line number, because many facts refer to the same lines.</summary>
     private static readonly ConditionalWeakTable<SyntaxTree, ConcurrentDictionary<int, string>> Lines = [];
 
     public static ImmutableArray<Evidence> ToEvidence(params IEnumerable<Location?> locations)
@@ -30,13 +32,13 @@ internal static class EvidenceMap
         return hops.ToImmutable();
     }
 
-    /// <summary>The same places, the first of them told by its name where the fact is.</summary>
+    /// <summary>Converts locations to evidence, and marks the first item as inferred if the fact was matched by name.</summary>
     public static ImmutableArray<Evidence> ToEvidence(bool isMatchedByName, params IEnumerable<Location?> locations) =>
         ToEvidence(locations) is [var first, ..] hops && isMatchedByName
             ? hops.SetItem(0, first with { How = Certainty.Inferred })
             : ToEvidence(locations);
 
-    /// <summary>Null for a place that is in no file.</summary>
+    /// <summary>Converts a location to evidence; null if the location is not in a file.</summary>
     public static Evidence? ToEvidence(Location location, Certainty how = Certainty.Declared)
     {
         if (location.Kind is not (LocationKind.SourceFile or LocationKind.ExternalFile))
@@ -44,18 +46,14 @@ internal static class EvidenceMap
             return null;
         }
 
-        // Trees carry the path relative to the root.
+        // The paths of syntax trees are already relative.
         var span = location.GetLineSpan();
         var at = new SourcePosition(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1);
-        return new Evidence(
-            location.IsInSource ? EvidenceLayer.Code : EvidenceLayer.Config,
-            at,
-            location.SourceTree is { } tree ? LineOf(tree, span.StartLinePosition.Line) : "",
-            how
-        );
+        var layer = location.IsInSource ? EvidenceLayer.Code : EvidenceLayer.Config;
+        return new Evidence(layer, at, location.SourceTree is { } tree ? LineOf(tree, span.StartLinePosition.Line) : "", how);
     }
 
-    /// <summary>The place where a node begins.</summary>
+    /// <summary>Returns the evidence for the start of a syntax node.</summary>
     public static Evidence ToEvidence(SyntaxNode node)
     {
         var (tree, start) = (node.SyntaxTree, node.SpanStart);
@@ -70,7 +68,7 @@ internal static class EvidenceMap
 
     private static string TextOf(SyntaxTree tree, TextLine line, SyntaxNode? inLine)
     {
-        // Lines of generated length are cut before they are looked at.
+        // Very long lines, as in generated code, are truncated before they are scanned for secrets.
         var content = ShownCode.LineOf(tree, line.Span.Length <= MaxRead ? line.Span : new(line.Start, MaxRead), inLine);
         return content.Length <= MaxText ? content : string.Concat(content.AsSpan(0, MaxText - 1), "…");
     }

@@ -4,31 +4,22 @@ using SpofAnalyzers.Facts;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>Turns the facts of a compilation into the dependencies and state of a project, in a fixed order.</summary>
+/// <summary>Converts the facts of a compilation to the dependencies and state of a project, in a deterministic order.</summary>
 internal static class FactMap
 {
-    public static ImmutableArray<CodeDependency> DependenciesOf(CompilationFacts facts, ProjectFile project) =>
-        AlternativeMap.Join(
-            Distinct(
-                facts
-                    .Clients.SelectMany(c => ClientMap.ToDependencies(c, project.LogicalName, project.Kind))
-                    .Concat(
-                        facts
-                            .Connections.SelectMany(c => ConnectionMap.ToDependencies(c, project.LogicalName, project.Kind))
-                            .Select(d => new MappedDependency(d, []))
-                    )
-                    .Select(d =>
-                        !facts.HasOwnDeadlines && !(facts.HasGrpcDeadlines && d.Dependency.Technology == Technology.Grpc)
-                            ? d
-                            : d with
-                            {
-                                Dependency = ResilienceMap.EndedEarlier(d.Dependency),
-                            }
-                    )
-                    .OrderBy(d => d.Dependency.Id, StringComparer.Ordinal)
-                    .ThenBy(d => d.Dependency.Evidence.Length > 0 ? d.Dependency.Evidence[0].At : null)
-            )
-        );
+    public static ImmutableArray<CodeDependency> DependenciesOf(CompilationFacts facts, ProjectFile project)
+    {
+        var clients = facts.Clients.SelectMany(c => ClientMap.ToDependencies(c, project.LogicalName, project.Kind));
+        var connections = facts
+            .Connections.SelectMany(c => ConnectionMap.ToDependencies(c, project.LogicalName, project.Kind))
+            .Select(d => new MappedDependency(d, []));
+        var sorted = clients
+            .Concat(connections)
+            .Select(d => ApplyDeadlines(d, facts))
+            .OrderBy(d => d.Dependency.Id, StringComparer.Ordinal)
+            .ThenBy(d => d.Dependency.Evidence.Length > 0 ? d.Dependency.Evidence[0].At : null);
+        return AlternativeMap.Join(Distinct(sorted));
+    }
 
     public static ImmutableArray<StateHolder> StateOf(CompilationFacts facts, ProjectFile project) =>
         [
@@ -47,7 +38,7 @@ internal static class FactMap
                 .ThenBy(s => s.Evidence.Length > 0 ? s.Evidence[0].At : null),
         ];
 
-    /// <summary>What kind of program the facts are about; the code of a library runs in the servers that reference it.</summary>
+    /// <summary>Returns the application kind of a project. A library counts as a server if a server references it.</summary>
     public static ApplicationKind ApplicationKindOf(ProjectKind kind, bool runsInServer) =>
         kind switch
         {
@@ -58,7 +49,16 @@ internal static class FactMap
             _ => ApplicationKind.Tool,
         };
 
-    /// <summary>One type may hold several connections: the second and later ones are told apart by technology or address, then by number.</summary>
+    private static MappedDependency ApplyDeadlines(MappedDependency mapped, CompilationFacts facts)
+    {
+        var hasDeadline = facts.HasOwnDeadlines || (facts.HasGrpcDeadlines && mapped.Dependency.Technology == Technology.Grpc);
+        return hasDeadline ? mapped with { Dependency = ResilienceMap.EndedEarlier(mapped.Dependency) } : mapped;
+    }
+
+    /// <summary>
+    /// Makes duplicate ids unique, because one type can hold several connections. Appends the configuration key or the
+    /// technology, and then a number if necessary.
+    /// </summary>
     private static List<MappedDependency> Distinct(IEnumerable<MappedDependency> dependencies)
     {
         var taken = new HashSet<string>(StringComparer.Ordinal);

@@ -3,7 +3,7 @@ using SpofAnalyzers.Rules;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>Turns what a rule says into a finding of the model.</summary>
+/// <summary>Converts the finding of a code rule to the code model.</summary>
 internal static class FindingMap
 {
     public static CodeFinding ToCodeFinding(RuleFinding finding, string assembly)
@@ -35,7 +35,9 @@ internal static class FindingMap
             ? new StatedAcceptance(acceptance.Owner, acceptance.Reason, acceptance.Until, at.At)
             : null;
 
-    /// <summary>Of a configuration file the key is shown, never the line: it may hold a password.</summary>
+    /// <summary>
+    /// Uses the configuration key as the text of configuration evidence, because the line can contain a password.
+    /// </summary>
     private static Evidence Named(Evidence evidence, ImmutableSortedDictionary<string, string> properties) =>
         evidence is { Layer: EvidenceLayer.Config, Text: "" } && properties.TryGetValue("configKey", out var key)
             ? evidence with
@@ -44,7 +46,9 @@ internal static class FindingMap
             }
             : evidence;
 
-    /// <summary>The third party, else the client, else the type that the place belongs to, else the project.</summary>
+    /// <summary>
+    /// Returns the id of the first that is known: the third party, the client, the containing type or the project.
+    /// </summary>
     private static string NodeOf(RuleFinding finding, string assembly, ImmutableSortedDictionary<string, string> properties)
     {
         if (properties.TryGetValue("host", out var host))
@@ -52,13 +56,12 @@ internal static class FindingMap
             return "host:" + host.ToLowerInvariant();
         }
 
-        return "code:"
-            + assembly
-            + (
-                properties.TryGetValue("clientName", out var client) ? "/" + client
-                : TypeAt(finding.Location) is { } type ? "/" + type
-                : ""
-            );
+        if (properties.TryGetValue("clientName", out var client))
+        {
+            return "code:" + assembly + "/" + client;
+        }
+
+        return TypeAt(finding.Location) is { } type ? "code:" + assembly + "/" + type : "code:" + assembly;
     }
 
     private static string? TypeAt(Location location) =>

@@ -2,12 +2,12 @@ using SpofAnalyzers.Clients;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>A dependency with the calls that it was made of; connections have none.</summary>
+/// <summary>Represents a dependency and the calls from which it was derived. A connection has no calls.</summary>
 internal sealed record MappedDependency(CodeDependency Dependency, IReadOnlyList<CallSite> Calls)
 {
     /// <summary>
-    /// The calls that decide: those whose failure reaches the caller, else all. What a call with a substitute does is no part of a hard
-    /// need.
+    /// Returns the calls whose failure reaches the caller, or all calls if there are none. Calls with a fallback do not affect
+    /// the access or phase of a hard dependency.
     /// </summary>
     public static IReadOnlyList<CallSite> Deciding(IReadOnlyList<CallSite> calls) =>
         calls.Where(c => c.Fails).ToArray() is { Length: > 0 } failing ? failing : calls;

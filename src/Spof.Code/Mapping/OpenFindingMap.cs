@@ -9,7 +9,7 @@ using SpofAnalyzers.Rules;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>Hands on what rules leave to the deployment.</summary>
+/// <summary>Converts the findings whose outcome depends on the deployment, so that the linker can resolve them.</summary>
 internal sealed class OpenFindingMap(Compilation compilation, CancellationToken cancellationToken)
 {
     private readonly Lazy<CallGraph> _startup = new(() =>
@@ -19,7 +19,7 @@ internal sealed class OpenFindingMap(Compilation compilation, CancellationToken 
         return graph;
     });
 
-    /// <summary>Null where no deployment has a say.</summary>
+    /// <summary>Returns null if the finding does not depend on the deployment.</summary>
     public OpenFinding? ToOpenFinding(RuleFinding finding, CodeFinding mapped)
     {
         if (finding is { Connection: null, Replicated: null })
@@ -30,10 +30,12 @@ internal sealed class OpenFindingMap(Compilation compilation, CancellationToken 
         var node = finding.Location.SourceTree!.GetRoot(cancellationToken).FindNode(finding.Location.SourceSpan);
         var isChosen = RegistrationBranch.IsConditional(node);
         var choice = isChosen || node is TypeDeclarationSyntax ? FindSetting(node) : null;
+
+        // If something other than a setting selects the branch, it is unknown whether the code runs.
+        var consequence = isChosen && choice is null ? null : finding.Replicated?.Consequence;
         return new OpenFinding(mapped)
         {
-            // Of a branch that something else chooses, nobody knows whether it runs.
-            WithSeveralInstances = isChosen && choice is null ? null : finding.Replicated?.Consequence,
+            WithSeveralInstances = consequence,
             SharedPath = finding.Replicated?.Path,
             When = choice,
             Connection = finding.Connection is not var (use, address)
@@ -49,7 +51,7 @@ internal sealed class OpenFindingMap(Compilation compilation, CancellationToken 
         };
     }
 
-    /// <summary>Returns the settings under which startup code makes a call or registers a hosted service; null if none decide that.</summary>
+    /// <summary>Returns the settings under which startup code makes a call or registers a hosted service, or null.</summary>
     private SettingCondition? FindSetting(SyntaxNode node)
     {
         var graph = _startup.Value;

@@ -2,18 +2,28 @@ using SpofAnalyzers.Code;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>Turns when code uses something into the phase of the dependency.</summary>
+/// <summary>Converts the phase in which code uses a dependency to the phase in the code model.</summary>
 internal static class PhaseMap
 {
-    /// <summary>What a worker does while it runs is background work: nobody waits for its answer.</summary>
-    public static Phase ToPhase(UsePhase use, ProjectKind kind) =>
-        (use.HasFlag(UsePhase.Startup) ? Phase.Startup : 0)
-        | (
-            use.HasFlag(UsePhase.Request)
-                ? kind == ProjectKind.Worker
-                    ? Phase.Background
-                    : Phase.Request
-                : 0
-        )
-        | (use.HasFlag(UsePhase.Background) ? Phase.Background : 0);
+    /// <summary>Returns the phase. In a worker, request work counts as background work, because no caller waits for it.</summary>
+    public static Phase ToPhase(UsePhase use, ProjectKind kind)
+    {
+        Phase phase = 0;
+        if (use.HasFlag(UsePhase.Startup))
+        {
+            phase |= Phase.Startup;
+        }
+
+        if (use.HasFlag(UsePhase.Request))
+        {
+            phase |= kind == ProjectKind.Worker ? Phase.Background : Phase.Request;
+        }
+
+        if (use.HasFlag(UsePhase.Background))
+        {
+            phase |= Phase.Background;
+        }
+
+        return phase;
+    }
 }

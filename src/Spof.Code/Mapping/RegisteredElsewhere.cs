@@ -4,8 +4,8 @@ using SpofAnalyzers.Clients;
 namespace Spof.Code.Mapping;
 
 /// <summary>
-/// A library that asks the factory for a client by its name, and every program that runs the library registers that name: the programs have
-/// the client, with the calls of the library, and the library has none of its own.
+/// Removes a named client from a library if every program that uses the library registers that name. The client and the library's
+/// calls then belong to those programs.
 /// </summary>
 internal static class RegisteredElsewhere
 {

@@ -5,19 +5,20 @@ using SpofAnalyzers.Connections;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>Turns what surrounds a call in code into what the model says of a client.</summary>
+/// <summary>Converts the retries, timeouts and other resilience settings in code to the code model.</summary>
 internal static class ResilienceMap
 {
     /// <param name="client">The client.</param>
-    /// <param name="calls">The calls that the dependency stands for.</param>
+    /// <param name="calls">The calls that belong to the dependency.</param>
     public static Resilience ToResilience(ClientFact client, IReadOnlyList<CallSite> calls)
     {
         var bounds = CallBounds.WorstOfCalls(client, calls);
         var fact = bounds.Resilience;
+        var hasTimeout = bounds.IsDefaultLimit ? client.Resilience.HasTimeout : fact.HasTimeout;
         return new Resilience
         {
             HasRetry = fact.HasRetry,
-            HasTimeout = bounds.IsDefaultLimit ? client.Resilience.HasTimeout : fact.HasTimeout,
+            HasTimeout = hasTimeout,
             HasCircuitBreaker = fact.HasCircuitBreaker,
             HasHedging = fact.HasHedging,
             HasFallback = fact.HasFallback,
@@ -31,7 +32,10 @@ internal static class ResilienceMap
         };
     }
 
-    /// <summary>The options beside the address, and the time that a connection string in the code names; one in the configuration is read where that is.</summary>
+    /// <summary>
+    /// Returns the resilience from the connection's options and from a connection string in the code. A connection string in
+    /// configuration is handled where the configuration is read.
+    /// </summary>
     public static Resilience ToResilience(ConnectionFact connection)
     {
         if (connection.Limits.Defaults is { } defaults)
@@ -49,18 +53,25 @@ internal static class ResilienceMap
 
         var seconds = connection.Limits.Seconds
             ?? (connection.Address.Text is { } text ? EndpointParser.Parse(text, connection.Server.Text).CommandSeconds : null);
+        bool? hasRetry = connection.Options.Contains(ClientOptions.RetryOnFailure) ? true : null;
+
+        // Neither relational drivers nor the execution strategies of EF Core have a circuit breaker.
+        bool? hasCircuitBreaker = connection.Server.IsRelational ? false : null;
         return new Resilience
         {
-            HasRetry = connection.Options.Contains(ClientOptions.RetryOnFailure) ? true : null,
+            HasRetry = hasRetry,
             HasTimeout = seconds is null ? null : true,
-            HasCircuitBreaker = connection.Server.IsRelational ? false : null, // Neither the drivers nor the strategies of EF Core have one.
+            HasCircuitBreaker = hasCircuitBreaker,
             Retries = connection.Limits.Retries,
             TimeoutSeconds = seconds,
             Evidence = EvidenceMap.ToEvidence(connection.Limits.Locations),
         };
     }
 
-    /// <summary>What is left where the program ends some calls earlier: no request takes longer than its client allows, and each may end before.</summary>
+    /// <summary>
+    /// Adjusts a dependency for a program that sets its own deadlines. The client's timeout remains an upper bound for a request,
+    /// but the total duration is unknown.
+    /// </summary>
     public static CodeDependency EndedEarlier(CodeDependency dependency) =>
         dependency with
         {

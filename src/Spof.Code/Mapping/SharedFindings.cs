@@ -1,25 +1,29 @@
 namespace Spof.Code.Mapping;
 
 /// <summary>
-/// A file that several projects compile is one place: what a rule says of it is one finding, of the first project that runs it at the
-/// highest level. What each of these projects depends on and holds stays its own.
+/// Merges the duplicate findings in a file that several projects compile. The merged finding belongs to the first project with
+/// the highest severity. The dependencies and state of the projects are not merged.
 /// </summary>
 internal static class SharedFindings
 {
     private const string Projects = "projects";
 
-    /// <returns>In the order of rule, place and project. The property "projects" names all projects of a finding where there are several.</returns>
+    /// <returns>The findings, sorted by rule, location and project. A merged finding lists its projects in a property.</returns>
     public static ImmutableArray<CodeFinding> Join(IEnumerable<CodeFinding> findings) =>
         [
             .. findings
-                .GroupBy(f =>
-                    f.Evidence.Length > 0 ? (f.RuleId, f.Message, f.Evidence[0].At, "") : (f.RuleId, f.Message, null, f.ProjectId)
-                )
+                .GroupBy(GetMergeKey)
                 .SelectMany(Same)
                 .OrderBy(f => f.RuleId, StringComparer.Ordinal)
                 .ThenBy(f => f.Evidence.Length > 0 ? f.Evidence[0].At : null)
                 .ThenBy(f => f.ProjectId, StringComparer.Ordinal),
         ];
+
+    /// <summary>Returns the key of equal findings. Findings without a location are never merged across projects.</summary>
+    private static (string RuleId, string Message, SourcePosition? At, string ProjectId) GetMergeKey(CodeFinding finding) =>
+        finding.Evidence.Length > 0
+            ? (finding.RuleId, finding.Message, finding.Evidence[0].At, "")
+            : (finding.RuleId, finding.Message, null, finding.ProjectId);
 
     private static IEnumerable<CodeFinding> Same(IEnumerable<CodeFinding> same)
     {

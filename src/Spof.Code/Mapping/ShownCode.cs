@@ -10,12 +10,12 @@ using SpofAnalyzers.Code;
 namespace Spof.Code.Mapping;
 
 /// <summary>
-/// A line of code as it may be shown: its structure and its names. A text in it is shown only where its place says that it is a name or an
-/// address; what else stands in quotes may be a secret, whatever it looks like. Comments are left out.
+/// Redacts a line of code for display. Syntax and identifiers are kept and comments are removed. A string literal is kept
+/// only if its position shows that it is a name or an address, because any other literal may be a secret.
 /// </summary>
 internal static class ShownCode
 {
-    /// <summary>Digits of a number that is shown whatever they are.</summary>
+    /// <summary>The maximum number of digits in a numeric literal that is never masked.</summary>
     private const int LongestNumber = 5;
 
     /// <summary>The longest word of an exception message that is shown. A longer one may be a generated key.</summary>
@@ -36,7 +36,7 @@ internal static class ShownCode
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/{}:*-"
     );
 
-    /// <summary>Calls whose first text is a name: of a client, a setting, a route, a queue.</summary>
+    /// <summary>Prefixes of methods whose first string argument names a client, a setting, a route or a queue.</summary>
     private static readonly string[] NamingCalls =
     [
         "Map",
@@ -67,13 +67,13 @@ internal static class ShownCode
         "Exchange",
     ];
 
-    /// <summary>By the name of a call: few names are called in many lines.</summary>
+    /// <summary>Caches <see cref="IsNamingCall"/> by method name, because a few methods are called on many lines.</summary>
     private static readonly ConcurrentDictionary<string, bool> TakesName = new(StringComparer.Ordinal);
 
-    /// <summary>Calls whose texts are all names or paths.</summary>
+    /// <summary>Prefixes of methods whose string arguments are all names or paths.</summary>
     private static readonly string[] NamesOnly = ["Queue", "Exchange", "MapForwarder"];
 
-    /// <summary>Last words of properties and parameters that hold names.</summary>
+    /// <summary>Words that, at the end of a property or parameter name, indicate that the value is a name.</summary>
     private static readonly HashSet<string> NamingWords = new(StringComparer.Ordinal)
     {
         "host",
@@ -108,17 +108,18 @@ internal static class ShownCode
         "environment",
     };
 
-    /// <param name="tree">The tree.</param>
-    /// <param name="line">The line, or as much of it as is wanted.</param>
-    /// <param name="inLine">A node that begins in it, where one is at hand.</param>
+    /// <summary>Returns the text of a line without comments and with possible secrets masked.</summary>
+    /// <param name="tree">The syntax tree that contains the line.</param>
+    /// <param name="line">The span of the line, or of the part to show.</param>
+    /// <param name="inLine">A node that starts on the line, if available. It saves a search from the root.</param>
     public static string LineOf(SyntaxTree tree, TextSpan line, SyntaxNode? inLine = null)
     {
         var (near, at) =
             inLine is null && tree.GetRoot().FindToken(line.Start) is var first
                 ? (first.Parent!, first.SpanStart)
                 : (inLine!, inLine!.SpanStart);
-        return (line.Contains(at) && IsPlainCode(near) ? OfPlainCode(near, tree.GetText(), line) : null)
-            ?? RedactLine(OfTokens(tree, line));
+        var redacted = line.Contains(at) && IsPlainCode(near) ? OfPlainCode(near, tree.GetText(), line) : null;
+        return redacted ?? RedactLine(OfTokens(tree, line));
     }
 
     /// <summary>
@@ -134,7 +135,10 @@ internal static class ShownCode
             .Replace(Alias, Name, StringComparison.Ordinal);
     }
 
-    /// <summary>False inside of an interpolated text, and in a file of which the parser has not understood all: there, what looks like names may be anything.</summary>
+    /// <summary>
+    /// Returns false inside an interpolated string and in a file with syntax errors, where text that looks like identifiers
+    /// may be arbitrary data.
+    /// </summary>
     private static bool IsPlainCode(SyntaxNode node)
     {
         while (node is not InterpolatedStringExpressionSyntax && node.Parent is { } parent)
@@ -146,8 +150,8 @@ internal static class ShownCode
     }
 
     /// <summary>
-    /// Names and signs are taken as they stand, and the tree is asked for literals alone, at a fraction of the cost. Null for a line that holds anything else, such as
-    /// the end of a comment or of a text: one that began above has to end before the node of this line.
+    /// Redacts a line on a fast path that copies identifiers and punctuation and queries the tree only for literals.
+    /// Returns null if the line contains anything else, such as the end of a multiline comment or string.
     /// </summary>
     private static string? OfPlainCode(SyntaxNode near, SourceText text, TextSpan line)
     {
@@ -176,7 +180,7 @@ internal static class ShownCode
                 return null;
             }
 
-            // Names are no secrets, and the path of a route is shown as its name too.
+            // Identifiers are not secrets, and a route path is already shown as the name of the route.
             hasValues |= !IsRoutePath(token);
             (shown, copied) = (string.Concat(shown, code.AsSpan(copied, at - copied), Shown(token)), at + token.Span.Length);
         }
@@ -192,7 +196,7 @@ internal static class ShownCode
         && !path.AsSpan().ContainsAnyExcept(PathSigns)
         && !path.Contains("//", StringComparison.Ordinal);
 
-    /// <summary>Where a number, a second blank or a sign stands that may open a text or a comment.</summary>
+    /// <summary>Returns the index of the next number, repeated space, or character that may start a string or comment.</summary>
     private static int EndOfNames(string code, int at)
     {
         while (
@@ -234,7 +238,7 @@ internal static class ShownCode
             end = token.Span.End;
         }
 
-        // A text over several lines is one token.
+        // A multiline string is a single token.
         return shown.ToString().ReplaceLineEndings(" ");
     }
 
@@ -263,7 +267,9 @@ internal static class ShownCode
         return isShown ? text : ShownText.TextToShow(text, IsName(literal, text));
     }
 
-    /// <summary>Returns true for the URI of a request and the template of a route attribute, which are paths even without a slash.</summary>
+    /// <summary>
+    /// Returns true for the URI of a request and the template of a route attribute, which are paths even without a slash.
+    /// </summary>
     private static bool IsPathPosition(SyntaxNode literal) =>
         literal.Parent switch
         {
@@ -280,7 +286,9 @@ internal static class ShownCode
 
     private static bool IsSeparator(string text) => text is "/" or "," or ";" or ":" or "." or " ";
 
-    /// <summary>Returns true for the message of an exception that consists of plain words and does not mention credentials.</summary>
+    /// <summary>
+    /// Returns true for the message of an exception that consists of plain words and does not mention credentials.
+    /// </summary>
     private static bool IsPlainExceptionMessage(SyntaxNode literal, string text) =>
         literal.Parent is ArgumentSyntax { Parent.Parent: ObjectCreationExpressionSyntax creation }
         && creation.Type.GetLastToken().ValueText.EndsWith("Exception", StringComparison.Ordinal)
@@ -305,7 +313,7 @@ internal static class ShownCode
         return IsPlainExceptionMessage(whole, text) || (!mayHaveUserInfo && RedactLiteral(whole, text) == text);
     }
 
-    /// <summary>A piece of an interpolated text: an address at its beginning is shown, and the names of a path.</summary>
+    /// <summary>Redacts a text segment of an interpolated string, keeping a leading address and path segment names.</summary>
     private static string Part(SyntaxToken token)
     {
         if (token.Parent?.Parent is not InterpolatedStringExpressionSyntax whole)
@@ -320,15 +328,23 @@ internal static class ShownCode
 
         var isFirst = whole.Contents[0] == token.Parent;
         var text = token.ValueText;
-        return isFirst ? ShownText.Beginning(text, whole.Contents.Count == 1, IsName(whole, text))
-            : text.StartsWith('/')
-            && whole.Contents[0] is InterpolationSyntax or InterpolatedStringTextSyntax { TextToken.ValueText: ['/', ..] }
-                ? PathText.PathOfUrl(text)
-            : text.All(c => !char.IsLetterOrDigit(c)) ? text
-            : Redaction.Mask;
+        if (isFirst)
+        {
+            return ShownText.Beginning(text, whole.Contents.Count == 1, IsName(whole, text));
+        }
+
+        var continuesPath =
+            text.StartsWith('/')
+            && whole.Contents[0] is InterpolationSyntax or InterpolatedStringTextSyntax { TextToken.ValueText: ['/', ..] };
+        if (continuesPath)
+        {
+            return PathText.PathOfUrl(text);
+        }
+
+        return text.All(c => !char.IsLetterOrDigit(c)) ? text : Redaction.Mask;
     }
 
-    /// <summary>True where the place of a text says that it is a name.</summary>
+    /// <summary>Returns true if the syntactic position of a string literal indicates that it is a name.</summary>
     private static bool IsName(SyntaxNode literal, string text)
     {
         var place = literal.Parent;
@@ -354,12 +370,8 @@ internal static class ShownCode
             EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax property } => DeclaresName(property.Identifier.ValueText),
             ArgumentSyntax { NameColon.Name.Identifier.ValueText: var name } => NamesSomething(name),
             ArgumentSyntax { Parent: BracketedArgumentListSyntax } => true,
-            ArgumentSyntax { Parent: ArgumentListSyntax { Parent: InvocationExpressionSyntax call } list } argument => NameOf(
-                call
-            )
-                is var method
-                && TakesName.GetOrAdd(method, IsNamingCall)
-                && (IsFirstText(list, argument) || BeginsWith(method, NamesOnly)),
+            ArgumentSyntax { Parent: ArgumentListSyntax { Parent: InvocationExpressionSyntax call } list } argument =>
+                IsNameArgument(NameOf(call), list, argument),
             ArgumentSyntax { Parent: ArgumentListSyntax { Parent: ObjectCreationExpressionSyntax { Type: var type } } } =>
                 text.StartsWith('/') && type.ToString() is "Uri" or "HttpRequestMessage" or "RestRequest" or "PathString",
             AttributeArgumentSyntax { Parent.Parent: AttributeSyntax attribute } => !SpeaksOfSecret(attribute.Name.ToString()),
@@ -371,6 +383,9 @@ internal static class ShownCode
             _ => false,
         };
     }
+
+    private static bool IsNameArgument(string method, ArgumentListSyntax list, ArgumentSyntax argument) =>
+        TakesName.GetOrAdd(method, IsNamingCall) && (IsFirstText(list, argument) || BeginsWith(method, NamesOnly));
 
     /// <summary>Returns true for the argument that holds the URI of an HTTP request, which is often relative.</summary>
     private static bool IsRequestUri(ArgumentSyntax argument)
@@ -397,7 +412,9 @@ internal static class ShownCode
         };
     }
 
-    /// <summary>Returns true for <c>baseUrl + "/orders"</c>. After another string or a webhook's URL, the path may be a key.</summary>
+    /// <summary>
+    /// Returns true for <c>baseUrl + "/orders"</c>. After another string or a webhook's URL, the path may be a key.
+    /// </summary>
     private static bool IsPathAfterVariable(BinaryExpressionSyntax sum, SyntaxNode literal) =>
         sum.Right == literal
         && sum.Left is IdentifierNameSyntax or MemberAccessExpressionSyntax
@@ -413,14 +430,15 @@ internal static class ShownCode
     private static bool BeginsWith(string method, string[] starts) =>
         Array.Exists(starts, start => method.StartsWith(start, StringComparison.Ordinal));
 
-    private static bool IsFirstText(ArgumentListSyntax list, ArgumentSyntax argument) =>
-        list.Arguments.IndexOf(static a =>
+    private static bool IsFirstText(ArgumentListSyntax list, ArgumentSyntax argument)
+    {
+        var firstStringIndex = list.Arguments.IndexOf(static a =>
             a.Expression
                 is LiteralExpressionSyntax { RawKind: (int)SyntaxKind.StringLiteralExpression }
                     or InterpolatedStringExpressionSyntax
-        )
-            is var first
-        && (first < 0 || first >= list.Arguments.IndexOf(argument));
+        );
+        return firstStringIndex < 0 || firstStringIndex >= list.Arguments.IndexOf(argument);
+    }
 
     private static string NameOf(InvocationExpressionSyntax call) =>
         call.Expression switch

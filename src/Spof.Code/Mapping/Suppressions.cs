@@ -5,12 +5,12 @@ using SpofAnalyzers.Rules;
 namespace Spof.Code.Mapping;
 
 /// <summary>
-/// Applies to a finding what the compiler applies to a diagnostic: severities of <c>.editorconfig</c> files, <c>NoWarn</c>, <c>#pragma warning disable</c>
-/// and <c>[SuppressMessage]</c>.
+/// Applies the compiler's diagnostic configuration to findings: <c>.editorconfig</c> severities, <c>NoWarn</c>,
+/// <c>#pragma warning disable</c> and <c>[SuppressMessage]</c>.
 /// </summary>
 internal static class Suppressions
 {
-    /// <summary>The finding with its level; null when it is suppressed or switched off.</summary>
+    /// <summary>Returns the finding with its effective severity, or null if it is suppressed or its rule is disabled.</summary>
     public static RuleFinding? Apply(RuleFinding finding, Compilation compilation)
     {
         if (Effective(finding.Severity) is not { IsSuppressed: false, Severity: not DiagnosticSeverity.Hidden and var severity })
@@ -18,7 +18,7 @@ internal static class Suppressions
             return null;
         }
 
-        // What the user sets comes out whatever goes in.
+        // A severity that the user configured overrides any default, including Hidden.
         var isStated = Effective(DiagnosticSeverity.Hidden)?.Severity == severity;
         return (isStated ? finding.With(CodeFinding.LevelStated, "true") : finding) with { Severity = severity };
 
@@ -28,7 +28,7 @@ internal static class Suppressions
                 .FirstOrDefault();
     }
 
-    /// <summary>Says what is not shown, so that nothing is lost silently; null when everything is.</summary>
+    /// <summary>Creates an assumption that counts the suppressed findings per rule, or returns null if there are none.</summary>
     public static Assumption? Note(IEnumerable<string> suppressed)
     {
         var counts = suppressed

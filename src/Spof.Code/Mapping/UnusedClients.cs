@@ -4,7 +4,10 @@ using SpofAnalyzers.Connections;
 
 namespace Spof.Code.Mapping;
 
-/// <summary>Looks for the use of a registered client or connection in the projects that may run in one process with the one that registers it.</summary>
+/// <summary>
+/// Finds uses of a registered client or connection in other projects that may run in the same process as the
+/// registering project.
+/// </summary>
 internal static class UnusedClients
 {
     public static void AskOthers(
@@ -13,46 +16,41 @@ internal static class UnusedClients
         CancellationToken cancellationToken
     )
     {
-        foreach (
-            var reading in readings.Values.Where(r =>
-                r.Facts.Clients.Any(c => c.Use == ClientUse.NotHere) || r.Facts.Connections.Any(c => c.Use == ClientUse.NotHere)
-            )
-        )
+        var readingsWithUnusedRegistrations = readings.Values.Where(r =>
+            r.Facts.Clients.Any(c => c.Use == ClientUse.NotHere) || r.Facts.Connections.Any(c => c.Use == ClientUse.NotHere)
+        );
+        foreach (var reading in readingsWithUnusedRegistrations)
         {
             var others = new Lazy<ProjectReading[]>(() => [.. TogetherWith(reading, order, readings)]);
             reading.Facts = reading.Facts with
             {
-                Clients =
-                [
-                    .. reading.Facts.Clients.Select(c =>
-                        c.Use == ClientUse.NotHere && others.Value.Any(o => Uses(o, c, cancellationToken))
-                            ? c with
-                            {
-                                Use = ClientUse.Used,
-                            }
-                            : c
-                    ),
-                ],
-                Connections =
-                [
-                    .. reading.Facts.Connections.Select(c =>
-                        c.Use == ClientUse.NotHere
-                        && others.Value.Any(o => ConnectionUses.Mention(c.TypeNames, o.Sources.All, c.Models, cancellationToken))
-                            ? c with
-                            {
-                                Use = ClientUse.Used,
-                            }
-                            : c
-                    ),
-                ],
+                Clients = [.. reading.Facts.Clients.Select(MarkClientIfUsed)],
+                Connections = [.. reading.Facts.Connections.Select(MarkConnectionIfUsed)],
             };
+
+            ClientFact MarkClientIfUsed(ClientFact client)
+            {
+                var isUsedElsewhere =
+                    client.Use == ClientUse.NotHere && others.Value.Any(o => Uses(o, client, cancellationToken));
+                return isUsedElsewhere ? client with { Use = ClientUse.Used } : client;
+            }
+
+            ConnectionFact MarkConnectionIfUsed(ConnectionFact connection)
+            {
+                var isUsedElsewhere =
+                    connection.Use == ClientUse.NotHere
+                    && others.Value.Any(o =>
+                        ConnectionUses.Mention(connection.TypeNames, o.Sources.All, connection.Models, cancellationToken)
+                    );
+                return isUsedElsewhere ? connection with { Use = ClientUse.Used } : connection;
+            }
         }
     }
 
     private static bool Uses(ProjectReading other, ClientFact client, CancellationToken cancellationToken) =>
         other.Facts.NamesAsked.Cover(client.Name) || TypeMentions.Exist(client.TypeNames, other.Sources.All, cancellationToken);
 
-    /// <summary>The other projects with facts of every closure that holds the project.</summary>
+    /// <summary>Returns the other analyzed projects in every transitive reference closure that contains the project.</summary>
     private static IEnumerable<ProjectReading> TogetherWith(
         ProjectReading reading,
         ProjectOrder order,

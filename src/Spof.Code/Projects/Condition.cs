@@ -4,7 +4,7 @@ namespace Spof.Code.Projects;
 
 /// <summary>
 /// Evaluates the conditions of a project file: comparisons, <c>and</c>, <c>or</c>, <c>!</c>, parentheses, <c>Exists</c>.
-/// The result is null when the condition asks something this reader does not know.
+/// The result is null if the condition uses an unsupported construct or a value that cannot be evaluated.
 /// </summary>
 internal ref struct Condition
 {
@@ -26,10 +26,11 @@ internal ref struct Condition
         _directory = directory;
     }
 
-    /// <param name="text">The condition; null or empty is true.</param>
-    /// <param name="expansion">Knows the properties.</param>
-    /// <param name="root">Files outside it are neither looked for nor assumed.</param>
-    /// <param name="directory">Folder of the project, where relative paths start.</param>
+    /// <summary>Evaluates a condition. Returns null if it is malformed or its value is unknown.</summary>
+    /// <param name="text">The condition. A null or empty condition is true.</param>
+    /// <param name="expansion">Expands property references.</param>
+    /// <param name="root">The scan root. <c>Exists</c> evaluates to unknown for paths outside it.</param>
+    /// <param name="directory">The project directory, which relative paths are resolved against.</param>
     public static bool? Evaluate(string? text, Expansion expansion, ScanRoot root, string directory)
     {
         if (string.IsNullOrWhiteSpace(text))
@@ -48,11 +49,8 @@ internal ref struct Condition
         var result = And();
         while (TakeWord("or"))
         {
-            var right = And();
-            result =
-                result == true || right == true ? true
-                : result is null || right is null ? null
-                : false;
+            // The lifted operator implements three-valued logic, in which null means unknown.
+            result |= And();
         }
 
         return result;
@@ -63,11 +61,7 @@ internal ref struct Condition
         var result = Comparison();
         while (TakeWord("and"))
         {
-            var right = Comparison();
-            result =
-                result == false || right == false ? false
-                : result is null || right is null ? null
-                : true;
+            result &= Comparison();
         }
 
         return result;
@@ -198,7 +192,10 @@ internal ref struct Condition
         return _root.Contains(path) ? Path.Exists(path) : null;
     }
 
-    /// <summary>A quoted text, a bare word or property, or a call; <paramref name="call"/> is then the name of the function.</summary>
+    /// <summary>
+    /// Reads a quoted string, an unquoted word or property, or a function call. For a call, returns the argument and sets
+    /// <paramref name="call"/> to the function name.
+    /// </summary>
     private ExpandedText Operand(out string? call)
     {
         call = null;
@@ -247,7 +244,7 @@ internal ref struct Condition
         return start == _at ? new ExpandedText("", _text) : _expansion.Expand(_text[start.._at]);
     }
 
-    /// <summary>The quote that ends a text; quotes inside <c>$(…)</c> belong to the expression.</summary>
+    /// <summary>Returns the index of the quote that ends a string, or -1. Quotes inside <c>$(…)</c> are skipped.</summary>
     private readonly int ClosingQuote(int from)
     {
         for (var i = from; i < _text.Length; i++)

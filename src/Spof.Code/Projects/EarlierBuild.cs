@@ -1,15 +1,15 @@
 namespace Spof.Code.Projects;
 
 /// <summary>
-/// What a build or a restore that the user made before has left: where it lies, and the sources that generators wrote there (gRPC, OpenAPI,
-/// usings of packages, source generators whose output is kept). They let types bind; nothing is generated now.
+/// Represents the intermediate output of a previous build or restore, including generated sources (gRPC, OpenAPI, package
+/// usings and persisted source generator output). These sources let types bind without running any generator.
 /// </summary>
 internal sealed class EarlierBuild
 {
-    /// <summary>The configuration that projects are read for, then the one that people build.</summary>
+    /// <summary>The configurations to search, in order. Projects are evaluated for Release but usually built as Debug.</summary>
     private static readonly string[] Configurations = ["Release", "Debug"];
 
-    /// <summary>Ends of the names of files with what is read elsewhere: attributes of the assembly in project files, and Razor.</summary>
+    /// <summary>Suffixes of generated files to skip, because assembly attributes and Razor are read from their origin.</summary>
     private static readonly string[] ReadElsewhere =
     [
         "AssemblyInfo.cs",
@@ -26,16 +26,17 @@ internal sealed class EarlierBuild
         Sources = sources;
     }
 
-    /// <summary>Full path of the folder of intermediate output, usually <c>obj</c>.</summary>
+    /// <summary>The full path of the intermediate output folder, usually <c>obj</c>.</summary>
     public string Folder { get; }
 
-    /// <summary>Full paths of the generated sources for one configuration and framework, those of the framework first.</summary>
+    /// <summary>The full paths of the generated sources for one configuration and framework, framework-specific first.</summary>
     public ImmutableArray<string> Sources { get; }
 
-    /// <param name="root">The scanned root; what lies outside of it is not taken.</param>
-    /// <param name="evaluation">The project, evaluated for the framework.</param>
-    /// <param name="isExcluded">Decides by full path about files that the user does not want read.</param>
-    /// <param name="gaps">Receives folders that cannot be read.</param>
+    /// <summary>Finds the intermediate output folder of a project and the generated sources in it.</summary>
+    /// <param name="root">The scan root. Files outside it are ignored.</param>
+    /// <param name="evaluation">The project, evaluated for the target framework.</param>
+    /// <param name="isExcluded">Returns true for a full path that the user excluded.</param>
+    /// <param name="gaps">Receives a gap for each folder that cannot be read.</param>
     public static EarlierBuild ReadOutput(
         ScanRoot root,
         ProjectEvaluation evaluation,
@@ -60,7 +61,7 @@ internal sealed class EarlierBuild
         var found = new List<string>();
         if (built.FirstOrDefault(f => Directory.Exists(f) && root.Contains(f)) is { } framework)
         {
-            // The folder of a configuration may hold one for each framework: none of those is the one asked for.
+            // A configuration folder may contain subfolders for other target frameworks, which must be skipped.
             found.AddRange(
                 new FolderWalk(root, gaps)
                 {
@@ -88,7 +89,7 @@ internal sealed class EarlierBuild
         return new EarlierBuild(folder, [.. found.Where(f => IsSource(f) && !isExcluded(f)).Distinct(ScanRoot.PathComparer)]);
     }
 
-    /// <summary>True when a source that was made from the file is there, whatever case and marks the generator gave its name.</summary>
+    /// <summary>Returns true if a generated source has the name of the file, ignoring case, punctuation and extension.</summary>
     public bool HasSourceOf(string file)
     {
         var name = Letters(file);
@@ -102,7 +103,9 @@ internal sealed class EarlierBuild
         file.EndsWith(".cs", StringComparison.OrdinalIgnoreCase)
         && !ReadElsewhere.Any(a => file.EndsWith(a, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>The folder that all projects build into, beside the nearest <c>Directory.Build.props</c>.</summary>
+    /// <summary>
+    /// Returns the project's folder in the artifacts output layout, by default next to the nearest <c>Directory.Build.props</c>.
+    /// </summary>
     private static string ArtifactsOf(ScanRoot root, ProjectEvaluation evaluation)
     {
         var parent = root.FileAbove("Directory.Build.props", evaluation.Directory) is { } props

@@ -3,8 +3,8 @@ using System.Text;
 namespace Spof.Code.Projects;
 
 /// <summary>
-/// Replaces <c>$(Name)</c>, the string functions and the few path functions that project files use by their values. No code is
-/// run; an expression that is not listed here is reported as not understood.
+/// Expands <c>$(Name)</c> and the common MSBuild string and path functions. No user code is run, and any other expression
+/// is marked as unsupported in the result.
 /// </summary>
 internal sealed class Expansion(PropertyTable properties, ScanRoot root)
 {
@@ -73,7 +73,7 @@ internal sealed class Expansion(PropertyTable properties, ScanRoot root)
         return value.IsUnderstood ? Members(value.Text, expression, dot, depth) : value;
     }
 
-    /// <summary>Applies <c>.Method(…)</c> after <c>.Method(…)</c> to a string.</summary>
+    /// <summary>Applies the chain of <c>.Method(…)</c> calls that starts at index <paramref name="dot"/> to a string.</summary>
     private ExpandedText Members(string value, string expression, int dot, int depth)
     {
         while (dot < expression.Length)
@@ -139,14 +139,10 @@ internal sealed class Expansion(PropertyTable properties, ScanRoot root)
             ("MSBUILD.NORMALIZEPATH", { Length: > 0 }) => Absolute(Path.Combine([.. arguments.Select(ScanRoot.Native)])),
             ("MSBUILD.NORMALIZEDIRECTORY", { Length: > 0 }) => Absolute(Path.Combine([.. arguments.Select(ScanRoot.Native)]))
                 + Path.DirectorySeparatorChar,
-            ("MSBUILD.ENSURETRAILINGSLASH", [var path]) => path.Length == 0 || path[^1] is '/' or '\\'
-                ? path
-                : path + Path.DirectorySeparatorChar,
+            ("MSBUILD.ENSURETRAILINGSLASH", [var path]) => EnsureTrailingSlash(path),
             ("MSBUILD.VALUEORDEFAULT", [var value, var fallback]) => value.Length > 0 ? value : fallback,
-            ("MSBUILD.ISTARGETFRAMEWORKCOMPATIBLE", [var target, var candidate]) => TargetFrameworks.Parse(target) is { } t
-            && TargetFrameworks.Parse(candidate) is { } c
-                ? t.CanUse(c).ToString()
-                : null,
+            ("MSBUILD.ISTARGETFRAMEWORKCOMPATIBLE", [var target, var candidate]) => IsTargetFrameworkCompatible(target, candidate)
+                ?.ToString(),
             ("MSBUILD.GETTARGETFRAMEWORKIDENTIFIER", [var target]) => TargetFrameworks.Parse(target)?.Framework,
             ("SYSTEM.IO.PATH.COMBINE", { Length: > 0 }) => Path.Combine([.. arguments.Select(ScanRoot.Native)]),
             ("SYSTEM.IO.PATH.GETFULLPATH", [var path]) => Absolute(path),
@@ -156,12 +152,21 @@ internal sealed class Expansion(PropertyTable properties, ScanRoot root)
             _ => null,
         };
 
+    private static string EnsureTrailingSlash(string path) =>
+        path.Length == 0 || path[^1] is '/' or '\\' ? path : path + Path.DirectorySeparatorChar;
+
+    /// <summary>Returns whether the target framework can reference the candidate, or null if either is not recognized.</summary>
+    private static bool? IsTargetFrameworkCompatible(string targetMoniker, string candidateMoniker) =>
+        TargetFrameworks.Parse(targetMoniker) is { } target && TargetFrameworks.Parse(candidateMoniker) is { } candidate
+            ? target.CanUse(candidate)
+            : null;
+
     private string Absolute(string path) => ScanRoot.Combine(properties["MSBuildProjectDirectory"].Text, path);
 
-    /// <summary>Empty when there is none.</summary>
+    /// <summary>Returns the path of the nearest file with this name in or above the directory, or an empty string.</summary>
     private string FileAbove(string directory, string file) => root.FileAbove(file, directory) ?? "";
 
-    /// <summary>Arguments of a call, unquoted and expanded; null when one of them is not understood.</summary>
+    /// <summary>Returns the unquoted and expanded arguments of a call, or null if any of them cannot be evaluated.</summary>
     private string[]? Arguments(string text, int depth)
     {
         var arguments = new List<string>();

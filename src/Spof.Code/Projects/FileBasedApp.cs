@@ -21,7 +21,9 @@ internal static class FileBasedApp
     /// <exception cref="IOException">The file cannot be opened.</exception>
     public static bool HasDirectives(string path) => ReadDirectives(path).Count > 0;
 
-    /// <summary>Creates the project that the SDK derives from the file. Each element has the line number of its directive.</summary>
+    /// <summary>
+    /// Creates the project that the SDK derives from the file. Each element has the line number of its directive.
+    /// </summary>
     /// <param name="root">The scanned root.</param>
     /// <param name="path">The full path of the file.</param>
     /// <param name="gaps">Receives the directives that are not supported.</param>
@@ -76,7 +78,9 @@ internal static class FileBasedApp
         };
     }
 
-    /// <summary>Returns the project file for a <c>#:project</c> directive, which can also name the folder of the project.</summary>
+    /// <summary>
+    /// Returns the project file for a <c>#:project</c> directive, which can also name the folder of the project.
+    /// </summary>
     private static string FindProject(ScanRoot root, string written, string folder)
     {
         var path = ScanRoot.Combine(folder, written);

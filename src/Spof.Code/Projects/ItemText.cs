@@ -2,15 +2,21 @@ using System.Xml.Linq;
 
 namespace Spof.Code.Projects;
 
-/// <summary>Reads the attributes and metadata of items, their expressions expanded.</summary>
+/// <summary>Reads the attributes and metadata of MSBuild items and expands the property references in them.</summary>
 internal sealed class ItemText(ScanRoot root, ProjectEvaluation evaluation, ICollection<Gap> gaps)
 {
-    /// <summary>Most entries of a project; a property that is put together from others may hold thousands, and any number of items may use it.</summary>
+    /// <summary>
+    /// The maximum number of list entries per project. A composed property may expand to thousands of entries, and any
+    /// number of items may reference it.
+    /// </summary>
     private const int MaxEntries = 100_000;
 
     private int _entries;
 
-    /// <summary>The entries of a list attribute; an entry that refers to other items or is not understood is reported and left out.</summary>
+    /// <summary>
+    /// Returns the entries of a semicolon-separated attribute. If the attribute references other items or cannot be
+    /// evaluated, reports a gap and returns no entries.
+    /// </summary>
     public IEnumerable<string> List(PendingItem item, string attribute)
     {
         if (item.Element.AttributeText(attribute) is not { Length: > 0 } written)
@@ -46,7 +52,7 @@ internal sealed class ItemText(ScanRoot root, ProjectEvaluation evaluation, ICol
         }
     }
 
-    /// <summary>A metadata value; null where it is absent, empty or not understood.</summary>
+    /// <summary>Returns the expanded metadata value, or null if it is missing, empty or cannot be evaluated.</summary>
     public string? MetadataValue(PendingItem item, string name) =>
         item.Element.Metadata(name) is { } written
         && evaluation.Expansion.Expand(written.Trim()) is { IsUnderstood: true, Text.Length: > 0 } value

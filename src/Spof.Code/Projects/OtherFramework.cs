@@ -1,7 +1,7 @@
 namespace Spof.Code.Projects;
 
-/// <summary>What a project that builds for several frameworks compiles for one that was not chosen.</summary>
-/// <param name="Moniker">The framework as the project file writes it.</param>
-/// <param name="PreprocessorSymbols">Symbols that are defined for it.</param>
-/// <param name="Sources">Full paths of its sources.</param>
+/// <summary>Describes the compiler inputs for a framework of a multi-targeted project that is not being analyzed.</summary>
+/// <param name="Moniker">The target framework moniker as written in the project file.</param>
+/// <param name="PreprocessorSymbols">The preprocessor symbols that are defined for the framework.</param>
+/// <param name="Sources">The full paths of the source files that are compiled for the framework.</param>
 internal sealed record OtherFramework(string Moniker, ImmutableArray<string> PreprocessorSymbols, ImmutableArray<string> Sources);

@@ -2,7 +2,10 @@ using System.IO.Enumeration;
 
 namespace Spof.Code.Projects;
 
-/// <summary>A file pattern of a project file: <c>*</c> and <c>?</c> within a name, <c>**</c> over folders, either slash.</summary>
+/// <summary>
+/// Represents an MSBuild file glob. <c>*</c> and <c>?</c> match within a name, <c>**</c> matches any number of folders, and
+/// both kinds of slash are accepted.
+/// </summary>
 internal sealed class PathPattern
 {
     private readonly string[] _segments;
@@ -13,14 +16,15 @@ internal sealed class PathPattern
         _segments = segments;
     }
 
-    /// <summary>Full path of the folder before the first wildcard.</summary>
+    /// <summary>The full path of the folder before the first wildcard, or of the file if there is no wildcard.</summary>
     public string Folder { get; }
 
-    /// <summary>True when it names one file and holds no wildcard.</summary>
+    /// <summary>Whether the pattern contains no wildcard and so names a single file.</summary>
     public bool IsLiteral => _segments.Length == 0;
 
-    /// <param name="directory">Folder that relative patterns start from.</param>
-    /// <param name="pattern">The pattern as written.</param>
+    /// <summary>Parses a pattern as written in a project file.</summary>
+    /// <param name="directory">The folder that a relative pattern is resolved against.</param>
+    /// <param name="pattern">The pattern.</param>
     public static PathPattern Parse(string directory, string pattern)
     {
         var segments = ScanRoot.Native(pattern.Trim()).Split(Path.DirectorySeparatorChar);

@@ -1,7 +1,7 @@
 namespace Spof.Code.Projects;
 
 /// <summary>
-/// A project with packages for tests that a server references is no test: it runs in production, whatever helpers for tests it also holds.
+/// Reclassifies a test project as a library if a web or worker project references it, because it then runs in production.
 /// </summary>
 internal static class ProductionCode
 {
@@ -20,18 +20,21 @@ internal static class ProductionCode
             }
         }
 
-        return projects.Values.Any(p => p.Kind == ProjectKind.Test && running.Contains(p.Path))
-            ? projects.ToDictionary(
-                p => p.Key,
-                p =>
-                    p.Value.Kind == ProjectKind.Test && running.Contains(p.Key)
-                        ? p.Value with
-                        {
-                            Kind = ProjectKind.Library,
-                        }
-                        : p.Value,
-                ScanRoot.PathComparer
-            )
-            : projects;
+        if (!projects.Values.Any(p => p.Kind == ProjectKind.Test && running.Contains(p.Path)))
+        {
+            return projects;
+        }
+
+        return projects.ToDictionary(
+            p => p.Key,
+            p =>
+                p.Value.Kind == ProjectKind.Test && running.Contains(p.Key)
+                    ? p.Value with
+                    {
+                        Kind = ProjectKind.Library,
+                    }
+                    : p.Value,
+            ScanRoot.PathComparer
+        );
     }
 }

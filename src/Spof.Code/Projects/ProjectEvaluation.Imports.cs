@@ -2,12 +2,14 @@ using System.Xml.Linq;
 
 namespace Spof.Code.Projects;
 
-/// <content>Follows imports: those that a file writes and those that the SDK makes by itself.</content>
+/// <content>Follows explicit imports and the imports that the SDK adds implicitly.</content>
 internal sealed partial class ProjectEvaluation
 {
     private const int MaxImports = 200;
 
-    /// <summary>Where parts of the build system lie: what they define is built into this reader.</summary>
+    /// <summary>
+    /// Properties that point to MSBuild's own files. Imports that use them are skipped; their effect is built in.
+    /// </summary>
     private static readonly string[] BuildSystem =
     [
         "$(MSBuildToolsPath)",
@@ -83,7 +85,7 @@ internal sealed partial class ProjectEvaluation
 
         if (!File.Exists(path))
         {
-            // Often a file that only exists after a restore or in another checkout; the condition Exists guards the rest.
+            // The file often exists only after a restore or in another checkout. Imports guarded by Exists never get here.
             Report(import, file, $"Imported file '{Path.GetFileName(path)}' does not exist.");
             return;
         }

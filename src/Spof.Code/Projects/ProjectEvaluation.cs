@@ -3,21 +3,21 @@ using Spof.Text;
 
 namespace Spof.Code.Projects;
 
-/// <summary>An item of a project file that waits until all properties are known.</summary>
-/// <param name="Element">The item.</param>
-/// <param name="File">Full path of the file that it stands in.</param>
-/// <param name="Conditions">Conditions of the groups around it and its own, outermost first.</param>
+/// <summary>Represents an MSBuild item whose evaluation is deferred until all properties are known.</summary>
+/// <param name="Element">The item element.</param>
+/// <param name="File">The full path of the file that declares the item.</param>
+/// <param name="Conditions">The conditions of the enclosing groups and of the item, outermost first.</param>
 internal sealed record PendingItem(XElement Element, string File, IReadOnlyList<string> Conditions);
 
 /// <summary>
-/// One pass over a project file and what it imports, for one target framework: properties are set in order, items are collected.
+/// Evaluates a project file and its imports for one target framework, setting properties in order and collecting items.
 /// Targets and tasks are not run.
 /// </summary>
 internal sealed partial class ProjectEvaluation
 {
     private const int MaxDepth = 24;
 
-    /// <summary>Properties that decide what is compiled; an expression in one of them that is not understood is a gap.</summary>
+    /// <summary>Properties that affect compilation. An unsupported expression in one of them is reported as a gap.</summary>
     private static readonly HashSet<string> DecidingProperties = new(StringComparer.OrdinalIgnoreCase)
     {
         "TargetFramework",
@@ -77,18 +77,19 @@ internal sealed partial class ProjectEvaluation
 
     public IReadOnlyList<PendingItem> Items => _items;
 
-    /// <summary>Names of the project SDKs without version; empty for the old style.</summary>
+    /// <summary>The names of the project SDKs, without versions. Empty for a non-SDK-style project.</summary>
     public IReadOnlyList<string> Sdks => _sdks;
 
     public IReadOnlyList<Gap> Gaps => _gaps;
 
     public string Directory => _directory;
 
-    /// <param name="root">The scanned root.</param>
-    /// <param name="project">Full path of the project file.</param>
-    /// <param name="document">Its text.</param>
-    /// <param name="solution">Full path of the solution it was found in, or null.</param>
-    /// <param name="targetFramework">The framework to evaluate for, or null to take what the project says.</param>
+    /// <summary>Evaluates the properties of a project and collects its items.</summary>
+    /// <param name="root">The scan root.</param>
+    /// <param name="project">The full path of the project file.</param>
+    /// <param name="document">The parsed project file.</param>
+    /// <param name="solution">The full path of the solution that lists the project, or null.</param>
+    /// <param name="targetFramework">The framework to evaluate for, or null to use the one that the project specifies.</param>
     public static ProjectEvaluation Run(
         ScanRoot root,
         string project,
@@ -102,9 +103,10 @@ internal sealed partial class ProjectEvaluation
         return evaluation;
     }
 
+    /// <summary>Evaluates an MSBuild condition. Returns null if its value is unknown.</summary>
     public bool? IsTrue(string? condition) => Condition.Evaluate(condition, Expansion, _root, _directory);
 
-    /// <summary>True, or null when one is not understood and none is false.</summary>
+    /// <summary>Returns false if any condition is false, null if any other is unknown, and true otherwise.</summary>
     public bool? AreTrue(IReadOnlyList<string> conditions)
     {
         bool? all = true;
@@ -122,7 +124,7 @@ internal sealed partial class ProjectEvaluation
         return all;
     }
 
-    /// <summary>Sets the properties that tell which file is being read; they change with every import.</summary>
+    /// <summary>Sets the <c>MSBuildThisFile*</c> properties, which change with every import.</summary>
     public void EnterFile(string file)
     {
         Properties.Set("MSBuildThisFileFullPath", file);
@@ -147,7 +149,7 @@ internal sealed partial class ProjectEvaluation
 
         if (_sdks.Count > 0)
         {
-            // Patterns are built on these; left empty, "$(OutDir)**" would mean every file.
+            // Globs are built on these properties. If they were empty, "$(OutDir)**" would match every file.
             Properties.Set("BaseOutputPath", "bin/");
             Properties.Set("OutputPath", "bin/Release/");
             Properties.Set("OutDir", "bin/Release/");
@@ -297,17 +299,19 @@ internal sealed partial class ProjectEvaluation
         }
     }
 
-    /// <summary>Sources that a target adds do not exist before a build; they are named, not silently missed.</summary>
+    /// <summary>Reports a gap if a target adds source files, because those files do not exist before a build.</summary>
     private void ReportGeneratedSources(XElement target, string file)
     {
-        foreach (
-            var compile in target
-                .Descendants()
-                .Where(e => e.Name.LocalName == "Compile" && e.AttributeText("Include") is not null)
-        )
+        var compileItem = target
+            .Descendants()
+            .FirstOrDefault(e => e.Name.LocalName == "Compile" && e.AttributeText("Include") is not null);
+        if (compileItem is not null)
         {
-            Report(compile, file, $"Target '{target.AttributeText("Name")}' adds sources during the build; targets are not run.");
-            return;
+            Report(
+                compileItem,
+                file,
+                $"Target '{target.AttributeText("Name")}' adds sources during the build; targets are not run."
+            );
         }
     }
 
@@ -330,6 +334,6 @@ internal sealed partial class ProjectEvaluation
             }
         );
 
-    /// <summary>Enough of an expression to know it again, without what may be a secret in it.</summary>
+    /// <summary>Truncates an expression to 80 characters and masks possible secrets, for use in a message.</summary>
     internal static string Shortened(string text) => ShownText.Expression(text.Length <= 80 ? text : text[..77] + "...");
 }

@@ -4,38 +4,40 @@ using NuGet.Frameworks;
 
 namespace Spof.Code.Projects;
 
-/// <summary>A package that a project asks for.</summary>
-/// <param name="Id">Package id as written.</param>
-/// <param name="Version">Version or range as written; null when none is stated.</param>
-/// <param name="IsPrivate">True when the reference does not flow to projects that reference this one.</param>
+/// <summary>Represents a NuGet package reference of a project.</summary>
+/// <param name="Id">The package ID as written.</param>
+/// <param name="Version">The version or version range as written, or null if none is specified.</param>
+/// <param name="IsPrivate">Whether the reference is hidden from projects that reference this one.</param>
 internal sealed record PackageReference(string Id, string? Version, bool IsPrivate)
 {
-    /// <summary>True when versions are managed centrally and none is stated, so that any version at hand would be a guess.</summary>
+    /// <summary>
+    /// Whether central package management is enabled but specifies no version, so no local version can be chosen.
+    /// </summary>
     public bool HasNoVersion { get; init; }
 }
 
-/// <summary>A <c>Using</c> item.</summary>
+/// <summary>Represents an MSBuild <c>Using</c> item.</summary>
 internal sealed record GlobalUsing(string Name, string? Alias, bool IsStatic);
 
-/// <summary>A source outside the repository that the build compiles into a project.</summary>
+/// <summary>Represents a source file outside the repository that the build compiles into a project.</summary>
 internal sealed record GeneratedSource(string Name, SourceText Text);
 
-/// <summary>What a project file and its imports say, for one target framework.</summary>
+/// <summary>Represents an evaluated project file, including its imports, for one target framework.</summary>
 internal sealed record ProjectFile
 {
-    /// <summary>Full path.</summary>
+    /// <summary>The full path of the project file.</summary>
     public required string Path { get; init; }
 
     public required string AssemblyName { get; init; }
 
-    /// <summary>What its ids are made of: the assembly name, unless several projects share it.</summary>
+    /// <summary>The name used in IDs: the assembly name, or the relative path if several projects share that name.</summary>
     public string LogicalName
     {
         get => field ?? AssemblyName;
         init;
     }
 
-    /// <summary>Id of the package that the project builds, if it builds one.</summary>
+    /// <summary>The ID of the package that the project builds. Defaults to the assembly name.</summary>
     public string PackageId
     {
         get => field ?? AssemblyName;
@@ -48,16 +50,16 @@ internal sealed record ProjectFile
 
     public required NuGetFramework Framework { get; init; }
 
-    /// <summary>Moniker of the framework that was chosen among several; null where there is only one.</summary>
+    /// <summary>The moniker of the analyzed framework of a multi-targeted project, or null for a single-targeted one.</summary>
     public string? ChosenFramework { get; init; }
 
-    /// <summary>The frameworks that were not chosen.</summary>
+    /// <summary>The frameworks of a multi-targeted project that are not analyzed.</summary>
     public ImmutableArray<OtherFramework> OtherFrameworks { get; init; } = [];
 
-    /// <summary>Who read it: source or exact.</summary>
+    /// <summary>The loader that read the project: <c>source</c> or <c>exact</c>.</summary>
     public string Loader { get; init; } = "source";
 
-    /// <summary>Why it is read from source although a build was asked; null where it is read as asked.</summary>
+    /// <summary>The reason that the source loader was used although a build was requested, or null.</summary>
     public string? LoaderReason { get; init; }
 
     public OutputKind OutputKind { get; init; } = OutputKind.DynamicallyLinkedLibrary;
@@ -68,45 +70,51 @@ internal sealed record ProjectFile
 
     public bool AllowsUnsafe { get; init; }
 
-    /// <summary>Ids of diagnostics that the project switches off as a whole.</summary>
+    /// <summary>The IDs of the diagnostics that are disabled for the whole project.</summary>
     public ImmutableArray<string> NoWarn { get; init; } = [];
 
     public ImmutableArray<string> PreprocessorSymbols { get; init; } = [];
 
-    /// <summary>Full paths in a fixed order.</summary>
+    /// <summary>The full paths of the C# source files, in a deterministic order.</summary>
     public ImmutableArray<string> Sources { get; init; } = [];
 
-    /// <summary>Full paths of Razor components and views, imports included, in a fixed order.</summary>
+    /// <summary>The full paths of the Razor components, views and import files, in a deterministic order.</summary>
     public ImmutableArray<string> Pages { get; init; } = [];
 
     public ImmutableArray<GeneratedSource> Generated { get; init; } = [];
 
-    /// <summary>Full path of the folder where a restore and a build leave what they make between source and output.</summary>
+    /// <summary>The full path of the intermediate output folder, usually <c>obj</c>.</summary>
     public required string IntermediateFolder { get; init; }
 
-    /// <summary>Full paths of sources in the repository that an earlier build generated, the ones to prefer first.</summary>
+    /// <summary>The full paths of sources in the repository that a previous build generated, in order of preference.</summary>
     public ImmutableArray<string> GeneratedBefore { get; init; } = [];
 
     public ImmutableArray<GlobalUsing> Usings { get; init; } = [];
 
-    /// <summary>Names of the assemblies that see its internals by an item of the project file.</summary>
+    /// <summary>The assembly names from the project's <c>InternalsVisibleTo</c> items.</summary>
     public ImmutableArray<string> Friends { get; init; } = [];
 
-    /// <summary>Full paths of the C# projects it references inside the root.</summary>
+    /// <summary>The full paths of the referenced C# projects inside the scan root.</summary>
     public ImmutableArray<string> ProjectReferences { get; init; } = [];
 
     public ImmutableArray<PackageReference> Packages { get; init; } = [];
 
-    /// <summary>Full paths of assemblies that the repository itself carries.</summary>
+    /// <summary>The full paths of referenced assemblies that are stored in the repository.</summary>
     public ImmutableArray<string> AssemblyReferences { get; init; } = [];
 
-    /// <summary>Full paths of everything the compiler would be given, projects included; null where it is for us to find.</summary>
+    /// <summary>
+    /// The full paths of all references that the build passes to the compiler, including project outputs. Null if the
+    /// references must be resolved without a build.
+    /// </summary>
     public ImmutableArray<string>? CompilerReferences { get; init; }
 
-    /// <summary>Full paths of the catalogue files that the build hands to the rules, also of those outside of the root; empty where no build was asked.</summary>
+    /// <summary>
+    /// The full paths of the catalog files that the build passes to the analyzers, including files outside the scan root.
+    /// Empty if no build was requested.
+    /// </summary>
     public ImmutableArray<string> GivenCatalogues { get; init; } = [];
 
-    /// <summary>True when ASP.NET Core is part of what the project compiles against.</summary>
+    /// <summary>Whether the project compiles against ASP.NET Core.</summary>
     public bool UsesAspNetCore { get; init; }
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];

@@ -9,11 +9,12 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
 {
     private const string AspNetCore = "Microsoft.AspNetCore.App";
 
-    /// <param name="path">Full path of the project file, or of a file-based app.</param>
-    /// <param name="solution">Full path of the solution it was found in, or null.</param>
+    /// <summary>Reads and evaluates a project for its preferred target framework.</summary>
+    /// <param name="path">The full path of the project file or file-based app.</param>
+    /// <param name="solution">The full path of the solution that lists the project, or null.</param>
     /// <exception cref="System.Xml.XmlException">The file is not well-formed, too large, or declares a document type.</exception>
     /// <exception cref="IOException">The file cannot be opened.</exception>
-    /// <exception cref="InvalidDataException">The file is no project.</exception>
+    /// <exception cref="InvalidDataException">The file is not an MSBuild project.</exception>
     public ProjectFile Read(string path, string? solution)
     {
         var gaps = new List<Gap>();
@@ -35,7 +36,7 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
             isExcluded
         );
         var name = Path.GetFileNameWithoutExtension(path);
-        var assembly = properties["AssemblyName"].Text is { Length: > 0 } written ? written : name;
+        var assembly = GetValueOrFallback(properties["AssemblyName"].Text, name);
         var packages = items.Packages;
         var frameworkReferences = items.FrameworkReferences;
         var kind = ProjectKinds.KindOfProject(evaluation.Sdks, properties, framework, packages, frameworkReferences);
@@ -43,7 +44,7 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
         {
             Path = path,
             AssemblyName = assembly,
-            PackageId = properties["PackageId"].Text.Trim() is { Length: > 0 } package ? package : assembly,
+            PackageId = GetValueOrFallback(properties["PackageId"].Text.Trim(), assembly),
             RootNamespace = properties["RootNamespace"].Text is { Length: > 0 } space ? space : name.Replace(' ', '_'),
             Kind = kind,
             Framework = framework,
@@ -77,7 +78,11 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
         };
     }
 
-    /// <summary>What the project compiles for a framework that it is not read for. What is not understood there, too, is told for the chosen one.</summary>
+    private static string GetValueOrFallback(string value, string fallback) => value is { Length: > 0 } ? value : fallback;
+
+    /// <summary>
+    /// Evaluates the sources and symbols for a framework that is not analyzed. Gaps are reported only for the selected one.
+    /// </summary>
     private OtherFramework Other(string path, XDocument document, string? solution, string moniker)
     {
         var evaluation = ProjectEvaluation.Run(root, path, document, solution, moniker);
@@ -92,7 +97,10 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
         return new OtherFramework(moniker, SymbolsOf(evaluation.Properties["DefineConstants"].Text, framework), items.Sources);
     }
 
-    /// <summary>The framework to read for; where the project builds for several, <paramref name="chosen"/> is its moniker beside <paramref name="others"/>.</summary>
+    /// <summary>
+    /// Returns the framework to analyze. For a multi-targeted project, <paramref name="chosen"/> receives its moniker and
+    /// <paramref name="others"/> receives the remaining monikers.
+    /// </summary>
     private static NuGetFramework FrameworkOf(PropertyTable properties, out string? chosen, out IEnumerable<string> others)
     {
         chosen = null;
@@ -132,7 +140,7 @@ internal sealed class ProjectFileReader(ScanRoot root, Func<string, bool> isExcl
             _ => OutputKind.DynamicallyLinkedLibrary,
         };
 
-    /// <summary>An older language version only forbids; reading with the latest one never loses a fact, so unknown ones are read so.</summary>
+    /// <summary>Parses <c>LangVersion</c>. Unknown values map to the latest version, which accepts all older syntax.</summary>
     private static LanguageVersion LanguageVersionOf(string text) =>
         LanguageVersionFacts.TryParse(text.Trim(), out var version) && version != LanguageVersion.Default
             ? version

@@ -4,16 +4,16 @@ using Spof.Code.Discovery;
 
 namespace Spof.Code.Projects;
 
-/// <summary>Reads the found projects and those that they reference, which belong to the same build.</summary>
+/// <summary>Loads the discovered projects and all projects that they reference, directly or indirectly.</summary>
 internal sealed class ProjectFiles(ScanRoot root, Func<string, bool> isExcluded, ConcurrentBag<Gap> gaps)
 {
-    /// <summary>Unlisted projects that are named; the others are only counted.</summary>
+    /// <summary>The maximum number of unlisted projects to name in a gap. The rest are only counted.</summary>
     private const int MaxNamed = 5;
 
     private readonly ProjectFileReader _reader = new(root, isExcluded);
     private readonly Dictionary<string, ProjectFile> _files = new(ScanRoot.PathComparer);
 
-    /// <returns>The projects that could be read, by full path.</returns>
+    /// <summary>Loads the projects and returns those that could be read, keyed by full path.</summary>
     public IReadOnlyDictionary<string, ProjectFile> Read(
         IEnumerable<DiscoveredProject> discovered,
         CancellationToken cancellationToken
@@ -52,7 +52,7 @@ internal sealed class ProjectFiles(ScanRoot root, Func<string, bool> isExcluded,
         return _files;
     }
 
-    /// <summary>Says once which projects beside a solution were left out because it was asked for alone. Tests are no part of a system.</summary>
+    /// <summary>Reports one gap for the non-test projects that were skipped because the solution does not list them.</summary>
     public void ReportUnlisted(string solution, IEnumerable<string> unlisted)
     {
         var left = unlisted.Where(p => !_files.ContainsKey(p) && KindOf(p) != ProjectKind.Test).Select(root.Relative).ToArray();
@@ -103,16 +103,15 @@ internal sealed class ProjectFiles(ScanRoot root, Func<string, bool> isExcluded,
         }
     }
 
-    /// <summary>Systems side by side in one repository use the same assembly names; their projects are told apart by path.</summary>
+    /// <summary>Names projects by path if they share an assembly name, as separate systems in one repository often do.</summary>
     private void NameApart()
     {
-        foreach (
-            var same in _files
-                .Values.GroupBy(f => f.AssemblyName, StringComparer.OrdinalIgnoreCase)
-                .Where(g => g.Count() > 1)
-                .SelectMany(g => g)
-                .ToArray()
-        )
+        var projectsWithDuplicateNames = _files
+            .Values.GroupBy(f => f.AssemblyName, StringComparer.OrdinalIgnoreCase)
+            .Where(g => g.Count() > 1)
+            .SelectMany(g => g)
+            .ToArray();
+        foreach (var same in projectsWithDuplicateNames)
         {
             _files[same.Path] = same with { LogicalName = Path.ChangeExtension(root.Relative(same.Path), null) };
         }

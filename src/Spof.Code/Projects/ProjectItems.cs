@@ -1,6 +1,6 @@
 namespace Spof.Code.Projects;
 
-/// <summary>Evaluates the items of a project after all its properties are known, in the order of the files.</summary>
+/// <summary>Evaluates the items of a project in declaration order, after all properties are known.</summary>
 internal sealed class ProjectItems
 {
     private readonly ScanRoot _root;
@@ -46,23 +46,16 @@ internal sealed class ProjectItems
     public IReadOnlyList<Gap> Gaps => _gaps;
 
     public ImmutableArray<PackageReference> Packages =>
-        [
-            .. _packages
-                .Values.Select(p =>
-                    p.Version is not null ? p
-                    : _centralVersions.TryGetValue(p.Id, out var version) ? p with { Version = version }
-                    : p with { HasNoVersion = HasCentralVersions && _unversioned.ContainsKey(p.Id) }
-                )
-                .OrderBy(p => p.Id, StringComparer.OrdinalIgnoreCase),
-        ];
+        [.. _packages.Values.Select(ApplyCentralVersion).OrderBy(p => p.Id, StringComparer.OrdinalIgnoreCase)];
 
     private bool HasCentralVersions => _evaluation.Properties.IsTrue("ManagePackageVersionsCentrally");
 
-    /// <param name="root">The scanned root.</param>
-    /// <param name="evaluation">Properties and pending items.</param>
-    /// <param name="usings">Usings that the SDKs add by themselves.</param>
-    /// <param name="earlier">What an earlier build has left.</param>
-    /// <param name="isExcluded">Decides by full path about files that the user does not want read.</param>
+    /// <summary>Evaluates all items of a project.</summary>
+    /// <param name="root">The scan root.</param>
+    /// <param name="evaluation">The evaluated properties and the unevaluated items.</param>
+    /// <param name="usings">The implicit usings of the project SDKs.</param>
+    /// <param name="earlier">The output of a previous build.</param>
+    /// <param name="isExcluded">Returns true for a full path that the user excluded.</param>
     public static ProjectItems Evaluate(
         ScanRoot root,
         ProjectEvaluation evaluation,
@@ -84,7 +77,25 @@ internal sealed class ProjectItems
         return items;
     }
 
-    /// <summary>The build stops at such a package.</summary>
+    private PackageReference ApplyCentralVersion(PackageReference package)
+    {
+        if (package.Version is not null)
+        {
+            return package;
+        }
+
+        return _centralVersions.TryGetValue(package.Id, out var version)
+            ? package with
+            {
+                Version = version,
+            }
+            : package with
+            {
+                HasNoVersion = HasCentralVersions && _unversioned.ContainsKey(package.Id),
+            };
+    }
+
+    /// <summary>Reports each package that has no centrally managed version, which would fail a real build.</summary>
     private void ReportUnversioned()
     {
         foreach (var package in Packages.Where(p => p.HasNoVersion))
@@ -127,7 +138,7 @@ internal sealed class ProjectItems
 
         if (holds is null)
         {
-            // One reference too many does no harm; a source too many does.
+            // An extra reference is harmless, but an extra source file is not.
             var isSource = kind == "COMPILE";
             _text.Report(
                 item,
@@ -181,7 +192,7 @@ internal sealed class ProjectItems
         }
     }
 
-    /// <summary>A pattern was generated when each file that it means was.</summary>
+    /// <summary>Returns true if a previous build generated a source for every file that matches the pattern.</summary>
     private bool WasGenerated(string include)
     {
         var pattern = PathPattern.Parse(_evaluation.Directory, include);
@@ -220,7 +231,7 @@ internal sealed class ProjectItems
             _projectReferences.Remove(ScanRoot.Combine(_evaluation.Directory, path));
         }
 
-        // An analyzer or a project that only has to be built first is no part of the program.
+        // Analyzers and references that only define the build order are not part of the program.
         if (
             _text.MetadataValue(item, "ReferenceOutputAssembly") is { } output
             && output.Equals("false", StringComparison.OrdinalIgnoreCase)
@@ -307,7 +318,7 @@ internal sealed class ProjectItems
         }
     }
 
-    /// <summary><c>packages.config</c> of projects in the old style.</summary>
+    /// <summary>Adds the packages from the <c>packages.config</c> file of a non-SDK-style project.</summary>
     private void AddLegacyPackages()
     {
         var path = Path.Join(_evaluation.Directory, "packages.config");

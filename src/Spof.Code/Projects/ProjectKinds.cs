@@ -2,7 +2,7 @@ using NuGet.Frameworks;
 
 namespace Spof.Code.Projects;
 
-/// <summary>Tells what a project builds from its SDK, output type and references.</summary>
+/// <summary>Determines the kind of a project from its SDK, output type and references.</summary>
 internal static class ProjectKinds
 {
     private static readonly string[] ClientPlatforms = ["android", "ios", "maccatalyst", "macos", "tvos", "tizen", "browser"];
@@ -87,16 +87,23 @@ internal static class ProjectKinds
 
         if (!isExecutable)
         {
-            // The old web style builds a library that the web server loads.
+            // A classic ASP.NET project builds a library that the web server loads.
             return properties["ProjectTypeGuids"]
                 .Text.Contains("349c5851-65df-11da-9384-00065b846f21", StringComparison.OrdinalIgnoreCase)
                 ? ProjectKind.Web
                 : ProjectKind.Library;
         }
 
-        return frameworkReferences.Contains("Microsoft.AspNetCore.App") ? ProjectKind.Web
-            : HasPackage("Microsoft.Extensions.Hosting") ? ProjectKind.Worker
-            : Array.Exists(ToolPackages, HasPackagePrefix) ? ProjectKind.Tool
-            : ProjectKind.Console;
+        if (frameworkReferences.Contains("Microsoft.AspNetCore.App"))
+        {
+            return ProjectKind.Web;
+        }
+
+        if (HasPackage("Microsoft.Extensions.Hosting"))
+        {
+            return ProjectKind.Worker;
+        }
+
+        return Array.Exists(ToolPackages, HasPackagePrefix) ? ProjectKind.Tool : ProjectKind.Console;
     }
 }

@@ -1,20 +1,23 @@
 namespace Spof.Code.Projects;
 
-/// <summary>Text after expansion.</summary>
-/// <param name="Text">What was understood; the rest is left out.</param>
-/// <param name="NotUnderstood">The expression that is beyond this reader; null when all was understood.</param>
+/// <summary>Represents the result of expanding MSBuild property references in a string.</summary>
+/// <param name="Text">The expanded text, without the expressions that could not be evaluated.</param>
+/// <param name="NotUnderstood">The first expression that could not be evaluated, or null if there is none.</param>
 internal readonly record struct ExpandedText(string Text, string? NotUnderstood = null)
 {
     public bool IsUnderstood => NotUnderstood is null;
 }
 
-/// <summary>Properties of a project while it is evaluated. Values given from outside cannot be overwritten, as in the build.</summary>
+/// <summary>Holds the properties of a project during evaluation. As in MSBuild, global properties are read-only.</summary>
 internal sealed class PropertyTable
 {
     private readonly Dictionary<string, ExpandedText> _values = new(StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<string> _fixed = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Value of a property; empty when it was never set. Environment variables are not looked at: the answer must not depend on the machine.</summary>
+    /// <summary>
+    /// Gets the value of a property, or empty text if it is not set. Environment variables are ignored so that the result
+    /// does not depend on the machine.
+    /// </summary>
     public ExpandedText this[string name] => _values.TryGetValue(name, out var value) ? value : new ExpandedText("");
 
     public bool IsSet(string name) => _values.TryGetValue(name, out var value) && (value.Text.Length > 0 || !value.IsUnderstood);

@@ -3,10 +3,10 @@ using System.Xml.Linq;
 
 namespace Spof.Code.Projects;
 
-/// <summary>Reads XML that comes from a stranger: no document type, no entities, nothing fetched, a size limit.</summary>
+/// <summary>Reads untrusted XML with a size limit and without DTDs, entities or external resources.</summary>
 internal static class SafeXml
 {
-    /// <summary>Project files are written by hand; the largest known ones stay below a tenth of this.</summary>
+    /// <summary>The maximum document size. The largest known project files are less than a tenth of this size.</summary>
     public const int MaxCharacters = 8_000_000;
 
     /// <exception cref="XmlException">The text is not well-formed, too large, or declares a document type.</exception>
@@ -27,7 +27,7 @@ internal static class SafeXml
         return XDocument.Load(reader, LoadOptions.SetLineInfo);
     }
 
-    /// <summary>Loads a file; null, with a gap, when it cannot be read.</summary>
+    /// <summary>Loads a file. If it cannot be read, adds a gap and returns null.</summary>
     public static XDocument? LoadOrReport(ScanRoot root, string path, ICollection<Gap> gaps)
     {
         try
@@ -47,12 +47,12 @@ internal static class SafeXml
         }
     }
 
-    /// <summary>Line of an element or attribute, counted from 1.</summary>
+    /// <summary>Returns the one-based line number of an element or attribute.</summary>
     public static int Line(XObject node) => ((IXmlLineInfo)node).HasLineInfo() ? ((IXmlLineInfo)node).LineNumber : 1;
 
     public static int Column(XObject node) => ((IXmlLineInfo)node).HasLineInfo() ? ((IXmlLineInfo)node).LinePosition : 1;
 
-    /// <summary>Attribute by name, compared without case as the build does.</summary>
+    /// <summary>Returns the value of an attribute, or null. As in MSBuild, the name is not case-sensitive.</summary>
     public static string? AttributeText(this XElement element, string name)
     {
         foreach (var attribute in element.Attributes())
@@ -66,7 +66,7 @@ internal static class SafeXml
         return null;
     }
 
-    /// <summary>Text of an attribute or, failing that, of a child element: the two ways to write item metadata.</summary>
+    /// <summary>Returns item metadata that is written as an attribute or as a child element, or null if there is none.</summary>
     public static string? Metadata(this XElement element, string name)
     {
         if (element.AttributeText(name) is { } attribute)

@@ -1,6 +1,6 @@
 namespace Spof.Code.Projects;
 
-/// <summary>The project SDKs that this reader knows the meaning of. Another one may add sources, packages and usings of its own.</summary>
+/// <summary>Lists the supported project SDKs. Any other SDK may add sources, packages and usings that are not read.</summary>
 internal static class SdkNames
 {
     private const string OfNet = "Microsoft.NET.Sdk";

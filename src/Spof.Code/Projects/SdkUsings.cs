@@ -2,7 +2,7 @@ using NuGet.Frameworks;
 
 namespace Spof.Code.Projects;
 
-/// <summary>The usings that each SDK adds when <c>ImplicitUsings</c> is on, as its props files list them.</summary>
+/// <summary>Provides the usings that the props files of each SDK add when <c>ImplicitUsings</c> is enabled.</summary>
 internal static class SdkUsings
 {
     private static readonly string[] Base =

@@ -1,6 +1,6 @@
 namespace Spof.Code.Projects;
 
-/// <summary>Finds the C# sources of a project: what its SDK takes by itself, and its <c>Compile</c> items.</summary>
+/// <summary>Collects the source files of a project from the default items of its SDK and its <c>Compile</c> items.</summary>
 internal sealed class SourceItems(
     ScanRoot root,
     ProjectEvaluation evaluation,
@@ -12,13 +12,13 @@ internal sealed class SourceItems(
     private readonly HashSet<string> _paths = new(ScanRoot.PathComparer);
     private readonly List<string> _pages = [];
 
-    /// <summary>Full paths in a fixed order.</summary>
+    /// <summary>The full paths of the C# source files, in ordinal order.</summary>
     public ImmutableArray<string> Paths => [.. _paths.Order(StringComparer.Ordinal)];
 
-    /// <summary>Full paths of the Razor components and views, imports included, in a fixed order.</summary>
+    /// <summary>The full paths of the Razor components, views and import files, in ordinal order.</summary>
     public ImmutableArray<string> Pages => [.. _pages.Order(StringComparer.Ordinal)];
 
-    /// <summary>What the SDK compiles without being told.</summary>
+    /// <summary>Adds the files that the SDK includes implicitly.</summary>
     public void AddDefaults()
     {
         var properties = evaluation.Properties;
@@ -34,12 +34,8 @@ internal sealed class SourceItems(
             .Text.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Select(p => PathPattern.Parse(evaluation.Directory, p))
             .ToArray();
-        foreach (
-            var file in new FolderWalk(root, gaps)
-            {
-                Skip = f => output.Contains(f, ScanRoot.PathComparer) || isExcluded(f),
-            }.Files(evaluation.Directory)
-        )
+        var walk = new FolderWalk(root, gaps) { Skip = f => output.Contains(f, ScanRoot.PathComparer) || isExcluded(f) };
+        foreach (var file in walk.Files(evaluation.Directory))
         {
             var extension = Path.GetExtension(file.AsSpan());
             if (extension.Equals(".cs", StringComparison.OrdinalIgnoreCase))
@@ -61,7 +57,7 @@ internal sealed class SourceItems(
         }
     }
 
-    /// <summary>A <c>Compile</c> item.</summary>
+    /// <summary>Applies the <c>Remove</c>, <c>Include</c> and <c>Exclude</c> attributes of a <c>Compile</c> item.</summary>
     public void Apply(PendingItem item)
     {
         foreach (var pattern in text.List(item, "Remove"))

@@ -3,18 +3,18 @@ using static NuGet.Frameworks.FrameworkConstants;
 
 namespace Spof.Code.Projects;
 
-/// <summary>What a build makes of a target framework such as <c>net10.0</c>, <c>netstandard2.0</c> or <c>net8.0-windows</c>.</summary>
+/// <summary>Parses and compares target frameworks such as <c>net10.0</c> or <c>net8.0-windows</c>, as the SDK does.</summary>
 internal static class TargetFrameworks
 {
-    /// <summary>A higher version is a mistake. Each version up to it adds a preprocessor symbol.</summary>
+    /// <summary>The highest accepted major version. It bounds the number of <c>_OR_GREATER</c> preprocessor symbols.</summary>
     private const int HighestMajorVersion = 99;
 
     private static readonly FrameworkReducer Reducer = new();
 
-    /// <summary>.NET Framework assemblies, which the build takes with a warning where nothing else fits.</summary>
+    /// <summary>The frameworks whose assemblies the SDK accepts, with a warning, if a package has no compatible ones.</summary>
     private static readonly NuGetFramework[] LastResort = [CommonFrameworks.Net481];
 
-    /// <summary>Versions that the build defines a symbol for, up to the one it builds; those of .NET from 5 on follow by themselves.</summary>
+    /// <summary>The versions that have an <c>_OR_GREATER</c> symbol. The symbols of .NET 5 and later are computed.</summary>
     private static readonly Dictionary<string, (string Prefix, string[] Versions)> Symbols = new(StringComparer.Ordinal)
     {
         [FrameworkIdentifiers.NetStandard] = ("NETSTANDARD", ["1.0", "1.1", "1.2", "1.3", "1.4", "1.5", "1.6", "2.0", "2.1"]),
@@ -25,7 +25,7 @@ internal static class TargetFrameworks
         [FrameworkIdentifiers.NetCoreApp] = ("NETCOREAPP", ["1.0", "1.1", "2.0", "2.1", "2.2", "3.0", "3.1"]),
     };
 
-    /// <summary>Null for anything but .NET, .NET Standard and .NET Framework.</summary>
+    /// <summary>Parses a moniker. Returns null unless it denotes .NET, .NET Standard or .NET Framework.</summary>
     public static NuGetFramework? Parse(string? moniker)
     {
         if (string.IsNullOrWhiteSpace(moniker))
@@ -48,11 +48,14 @@ internal static class TargetFrameworks
     public static bool CanUse(this NuGetFramework framework, NuGetFramework other) =>
         DefaultCompatibilityProvider.Instance.IsCompatible(framework, other);
 
-    /// <summary>The nearest of several frameworks whose assemblies a project can use; null for none.</summary>
+    /// <summary>Returns the nearest candidate whose assemblies the framework can reference, or null if there is none.</summary>
     public static NuGetFramework? Nearest(this NuGetFramework framework, IEnumerable<NuGetFramework> candidates) =>
         Reducer.GetNearest(new AssetTargetFallbackFramework(framework, LastResort), candidates);
 
-    /// <summary>The framework of a multi-target project that says most: .NET before .NET Standard before .NET Framework, highest version, plain before platform.</summary>
+    /// <summary>
+    /// Selects the framework to analyze in a multi-targeted project. Prefers .NET over .NET Standard over .NET Framework, then
+    /// the highest version, then a framework without a platform. Returns null for an empty sequence.
+    /// </summary>
     public static NuGetFramework? MostCapable(IEnumerable<NuGetFramework> frameworks) =>
         frameworks
             .OrderByDescending(f =>
@@ -67,7 +70,7 @@ internal static class TargetFrameworks
             .ThenBy(f => f.Platform, StringComparer.Ordinal)
             .FirstOrDefault();
 
-    /// <summary>Preprocessor symbols that the build defines for the framework.</summary>
+    /// <summary>Returns the preprocessor symbols that the SDK defines for the framework.</summary>
     public static IEnumerable<string> PreprocessorSymbols(this NuGetFramework framework)
     {
         var (prefix, versions) = Symbols[framework.Framework];
@@ -76,9 +79,10 @@ internal static class TargetFrameworks
         string Symbol(string version) => prefix + version.Replace(".", separator);
 
         yield return prefix == "NET" ? "NETFRAMEWORK" : prefix;
+        var versionFieldCount = framework.Version.Build > 0 ? 3 : 2;
         yield return isNet && framework.Version.Major >= 5
             ? $"NET{framework.Version.Major}_{framework.Version.Minor}"
-            : Symbol(framework.Version.ToString(framework.Version.Build > 0 ? 3 : 2));
+            : Symbol(framework.Version.ToString(versionFieldCount));
         foreach (var version in versions.Where(v => Normalized(v) <= framework.Version))
         {
             yield return Symbol(version) + "_OR_GREATER";

@@ -6,8 +6,8 @@ using NuGet.Versioning;
 namespace Spof.Code.References;
 
 /// <summary>
-/// Reference assemblies of .NET and ASP.NET Core: from the targeting pack of the wanted version, else of the nearest one, else the
-/// implementation assemblies of an installed runtime.
+/// Locates the reference assemblies of .NET and ASP.NET Core. Prefers the targeting pack of the requested version, then the
+/// nearest targeting pack, then the implementation assemblies of an installed runtime.
 /// </summary>
 internal sealed class FrameworkAssemblies(IReadOnlyList<string> dotnetFolders, IReadOnlyList<string> packageFolders)
 {
@@ -17,8 +17,8 @@ internal sealed class FrameworkAssemblies(IReadOnlyList<string> dotnetFolders, I
     private readonly ConcurrentDictionary<(string, Version), ImmutableArray<string>> _paths = new();
 
     /// <summary>
-    /// Full paths of the assemblies; empty when nothing is installed. .NET Framework and .NET Standard projects are read against
-    /// .NET: what facts look for has the same names there.
+    /// Returns the full paths of the assemblies, or an empty array if none are installed. .NET Framework and .NET Standard
+    /// projects are compiled against .NET, because the analyzed APIs have the same names there.
     /// </summary>
     /// <param name="name"><see cref="Net"/> or <see cref="AspNetCore"/>.</param>
     /// <param name="framework">The project's framework.</param>
@@ -61,7 +61,7 @@ internal sealed class FrameworkAssemblies(IReadOnlyList<string> dotnetFolders, I
                 .Where(f => f.Version is not null)
                 .Select(f => (f.Version!, f.Folder));
 
-    /// <summary>Same major version, else the next higher one, else the highest; always its last patch.</summary>
+    /// <summary>Returns the latest folder of the requested major version, else of the next higher, else of the highest.</summary>
     private static string? Nearest(IEnumerable<(NuGetVersion Version, string Folder)> installed, Version wanted)
     {
         var all = installed.OrderByDescending(i => i.Version).ThenBy(i => i.Folder, StringComparer.Ordinal).ToArray();
@@ -77,7 +77,7 @@ internal sealed class FrameworkAssemblies(IReadOnlyList<string> dotnetFolders, I
         return all.First(i => i.Version.Major == major).Folder;
     }
 
-    /// <summary>A shared framework also holds native libraries.</summary>
+    /// <summary>Returns false for the native libraries that a shared framework also contains.</summary>
     private static bool IsManaged(string path)
     {
         try
@@ -88,7 +88,7 @@ internal sealed class FrameworkAssemblies(IReadOnlyList<string> dotnetFolders, I
         }
         catch (Exception e) when (e is BadImageFormatException or IOException or UnauthorizedAccessException)
         {
-            // Not an assembly, or not readable: nothing that a project could be compiled against.
+            // An invalid or unreadable file cannot be used as a reference.
             return false;
         }
     }

@@ -3,18 +3,21 @@ using NuGet.Versioning;
 
 namespace Spof.Code.References;
 
-/// <summary>A package that a project compiles against.</summary>
-/// <param name="Id">Package id.</param>
-/// <param name="Version">What is asked for.</param>
-/// <param name="IsDirect">True when a project file names it.</param>
+/// <summary>Represents a direct or transitive dependency of a project on a package.</summary>
+/// <param name="Id">The package ID.</param>
+/// <param name="Version">The requested version range.</param>
+/// <param name="IsDirect">Whether the project file references the package directly.</param>
 internal sealed record PackageRequest(string Id, VersionRange Version, bool IsDirect);
 
-/// <summary>Packages of a project and what they depend on, as far as they lie in the local folders.</summary>
+/// <summary>Represents the transitive package dependencies of a project, split by whether they are available locally.</summary>
 internal sealed record PackageClosure(IReadOnlyList<LocalPackage> Found, IReadOnlyList<PackageRequest> Missing)
 {
     private const int MaxPackages = 5000;
 
-    /// <summary>Follows the dependencies of the requested packages; a direct request decides the version, else the highest lower bound.</summary>
+    /// <summary>
+    /// Resolves the requested packages and their dependencies. A direct reference determines the version; otherwise the highest
+    /// minimum version wins.
+    /// </summary>
     public static PackageClosure FollowDependencies(
         IEnumerable<PackageRequest> requests,
         PackageFolders folders,

@@ -1,21 +1,22 @@
 using System.Collections.Concurrent;
 using System.Xml;
+using System.Xml.Linq;
 using NuGet.Frameworks;
 using NuGet.Versioning;
 using Spof.Code.Projects;
 
 namespace Spof.Code.References;
 
-/// <summary>A package found on disk.</summary>
-/// <param name="Id">Package id as asked for.</param>
+/// <summary>Represents a package that was found on disk.</summary>
+/// <param name="Id">The package ID as requested.</param>
 /// <param name="Version">The version that was found.</param>
-/// <param name="Folder">Full path of its folder.</param>
+/// <param name="Folder">The full path of the package folder.</param>
 internal sealed record LocalPackage(string Id, NuGetVersion Version, string Folder);
 
 /// <summary>A dependency that a package declares.</summary>
 internal sealed record PackageDependency(string Id, VersionRange Range);
 
-/// <summary>The local folders into which packages were restored. Nothing is downloaded.</summary>
+/// <summary>Looks up packages in the local NuGet package folders. Nothing is downloaded.</summary>
 internal sealed class PackageFolders
 {
     private readonly ConcurrentDictionary<string, ImmutableArray<LocalPackage>> _versions = new(StringComparer.OrdinalIgnoreCase);
@@ -26,11 +27,11 @@ internal sealed class PackageFolders
 
     public IReadOnlyList<string> Paths { get; }
 
-    /// <summary>The folders asked for, else those of this machine.</summary>
+    /// <summary>Returns the configured package folders, or the default folders if none are configured.</summary>
     public static IReadOnlyList<string> FoldersToSearch(CodeReaderOptions options) =>
         options.PackageFolders is { IsDefault: false } given ? given : OfThisMachine();
 
-    /// <summary>The folder of this machine: NUGET_PACKAGES, else the one in the user's profile.</summary>
+    /// <summary>Returns the global packages folder (<c>NUGET_PACKAGES</c> or <c>~/.nuget/packages</c>) if it exists.</summary>
     public static IReadOnlyList<string> OfThisMachine()
     {
         var path = Environment.GetEnvironmentVariable("NUGET_PACKAGES") is { Length: > 0 } set
@@ -45,7 +46,7 @@ internal sealed class PackageFolders
             ? _versions.GetOrAdd(id, Versions).FirstOrDefault(p => p.Version.Equals(exact))
             : null;
 
-    /// <summary>Assemblies to compile against: the nearest folder below <c>ref</c>, else below <c>lib</c>.</summary>
+    /// <summary>Returns the assemblies for the nearest framework under <c>ref</c>, or else under <c>lib</c>.</summary>
     public ImmutableArray<string> Assemblies(LocalPackage package, NuGetFramework framework) =>
         _assemblies.GetOrAdd((package.Folder, framework), key =>
         {
@@ -82,11 +83,11 @@ internal sealed class PackageFolders
             return [];
         });
 
-    /// <summary>Dependencies that the package's manifest declares for the framework.</summary>
+    /// <summary>Returns the dependencies that the package's <c>.nuspec</c> file declares for the framework.</summary>
     public ImmutableArray<PackageDependency> Dependencies(LocalPackage package, NuGetFramework framework) =>
         _dependencies.GetOrAdd((package.Folder, framework), key => ReadDependencies(package, key.Item2));
 
-    /// <summary>Id of the package that an assembly lies in; null when it lies in none of the folders.</summary>
+    /// <summary>Returns the ID of the package that contains an assembly, or null if it is outside the package folders.</summary>
     public string? PackageOf(string assembly)
     {
         foreach (var folder in Paths)
@@ -102,7 +103,7 @@ internal sealed class PackageFolders
 
     private ImmutableArray<LocalPackage> Versions(string id)
     {
-        // An id comes from a project file; it must name a folder directly below.
+        // The ID comes from an untrusted project file, so it must not be usable for path traversal.
         if (id.AsSpan().IndexOfAny('/', '\\') >= 0 || id is "." or "..")
         {
             return [];
@@ -132,32 +133,44 @@ internal sealed class PackageFolders
                 return [];
             }
 
-            var groups = dependencies
-                .Elements()
-                .Where(e => e.Name.LocalName == "group")
-                .Select(e => (Element: e, Framework: TargetFrameworks.Parse(e.AttributeText("targetFramework"))))
-                .ToArray();
-            var from =
-                groups.Length == 0 ? dependencies
-                : framework.Nearest(groups.Where(g => g.Framework is not null).Select(g => g.Framework!)) is { } nearest
-                    ? groups.First(g => g.Framework == nearest).Element
-                : groups.FirstOrDefault(g => g.Framework is null).Element;
-            return from is null
-                ? []
-                :
-                [
-                    .. from.Elements()
-                        .Where(e => e.Name.LocalName == "dependency" && e.AttributeText("id") is { Length: > 0 })
-                        .Select(e => new PackageDependency(
-                            e.AttributeText("id")!,
-                            PackageVersions.ParseRange(e.AttributeText("version"))
-                        )),
-                ];
+            if (SelectDependencyGroup(dependencies, framework) is not { } group)
+            {
+                return [];
+            }
+
+            return
+            [
+                .. group
+                    .Elements()
+                    .Where(e => e.Name.LocalName == "dependency" && e.AttributeText("id") is { Length: > 0 })
+                    .Select(e => new PackageDependency(
+                        e.AttributeText("id")!,
+                        PackageVersions.ParseRange(e.AttributeText("version"))
+                    )),
+            ];
         }
         catch (Exception e) when (e is XmlException or IOException or UnauthorizedAccessException)
         {
-            // A package without a readable manifest still has assemblies; what it depends on is then found missing by name.
+            // The assemblies of a package without a readable manifest are still usable, but its dependencies are unknown.
             return [];
         }
+    }
+
+    /// <summary>Returns the element that lists the dependencies for the framework, or null if no group applies.</summary>
+    private static XElement? SelectDependencyGroup(XElement dependencies, NuGetFramework framework)
+    {
+        var groups = dependencies
+            .Elements()
+            .Where(e => e.Name.LocalName == "group")
+            .Select(e => (Element: e, Framework: TargetFrameworks.Parse(e.AttributeText("targetFramework"))))
+            .ToArray();
+        if (groups.Length == 0)
+        {
+            return dependencies;
+        }
+
+        return framework.Nearest(groups.Where(g => g.Framework is not null).Select(g => g.Framework!)) is { } nearest
+            ? groups.First(g => g.Framework == nearest).Element
+            : groups.FirstOrDefault(g => g.Framework is null).Element;
     }
 }

@@ -4,22 +4,23 @@ using Spof.Code.Projects;
 
 namespace Spof.Code.References;
 
-/// <summary>A package that a restore chose.</summary>
-/// <param name="Folder">Full path of its folder; null when it is not at hand.</param>
-/// <param name="Assemblies">Full paths of the assemblies to compile against.</param>
-/// <param name="Version">The version, as the assets file has it.</param>
+/// <summary>Represents a package that NuGet restore selected.</summary>
+/// <param name="Folder">The full path of the package folder, or null if it is not available locally.</param>
+/// <param name="Assemblies">The full paths of the assemblies to compile against.</param>
+/// <param name="Version">The version as written in the assets file.</param>
 internal sealed record RestoredPackage(string? Folder, IReadOnlyList<string> Assemblies, string Version);
 
-/// <summary>What a restore wrote down in <c>project.assets.json</c> for one framework.</summary>
-/// <param name="Packages">Packages by id.</param>
+/// <summary>Represents the contents of <c>project.assets.json</c> for one target framework.</summary>
+/// <param name="Packages">The restored packages, keyed by ID.</param>
 internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage> Packages)
 {
     private const long MaxBytes = 128 * 1024 * 1024;
 
-    /// <param name="path">The assets file.</param>
+    /// <summary>Reads the packages that were restored for a target framework.</summary>
+    /// <param name="path">The path of the assets file.</param>
     /// <param name="framework">The project's framework.</param>
-    /// <param name="folders">Package folders to look in, besides those that the file names.</param>
-    /// <returns>Null when the file does not speak of the framework.</returns>
+    /// <param name="folders">The package folders to search in addition to those listed in the file.</param>
+    /// <returns>The assets, or null if the file has no target for the framework.</returns>
     /// <exception cref="JsonException">The file is not valid JSON.</exception>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     /// <exception cref="InvalidDataException">The file is too large.</exception>
@@ -37,7 +38,7 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
 
         foreach (var target in targets.EnumerateObject())
         {
-            // Names with a slash repeat a framework for one runtime.
+            // Names with a slash are runtime-specific copies of a target.
             if (
                 !target.Name.Contains('/')
                 && framework.Equals(TargetFrameworks.Parse(target.Name))
@@ -52,7 +53,9 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
         return null;
     }
 
-    /// <summary>Reads the codes of the errors that a restore logged. The messages are not read, because they can quote a feed's password.</summary>
+    /// <summary>
+    /// Reads the error codes that a restore logged. Messages are skipped because they can quote a feed password.
+    /// </summary>
     /// <param name="path">The assets file.</param>
     /// <returns>Each code once, such as NU1101. Empty if the restore succeeded or the file cannot be read.</returns>
     public static IReadOnlyList<string> ReadRestoreErrors(string path)
@@ -147,7 +150,7 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
             ? folders.EnumerateObject().Select(f => f.Name).Where(Path.IsPathFullyQualified)
             : [];
 
-    /// <summary>The path below the folder; null for one that climbs out of it.</summary>
+    /// <summary>Returns the full path of a file in a package, or null if the path escapes the root folder.</summary>
     private static string? Below(string root, string package, string file)
     {
         var path = Path.TrimEndingDirectorySeparator(Path.GetFullPath(Path.Join(root, package, file)));

@@ -7,26 +7,26 @@ using Spof.Code.Projects;
 
 namespace Spof.Code.References;
 
-/// <summary>A package of a project.</summary>
-/// <param name="Id">Package id.</param>
-/// <param name="Path">Full path of its folder.</param>
+/// <summary>Identifies the local folder of a package.</summary>
+/// <param name="Id">The package ID.</param>
+/// <param name="Path">The full path of the package folder.</param>
 internal readonly record struct PackageFolder(string Id, string Path);
 
-/// <summary>What a project compiles against besides other projects.</summary>
+/// <summary>Represents the framework, package and assembly references of a project, excluding project references.</summary>
 internal sealed record ResolvedReferences
 {
     public ImmutableArray<MetadataReference> References { get; init; } = [];
 
-    /// <summary>Ids of all packages that the project or one that it references asks for.</summary>
+    /// <summary>The IDs of all packages that the project references, directly or through a project reference.</summary>
     public ImmutableArray<string> PackagesReferenced { get; init; } = [];
 
-    /// <summary>The major version that is asked for of each package that another version may stand in for.</summary>
+    /// <summary>The requested major version of each missing package, which a bundled library may not match.</summary>
     public ImmutableArray<(string Id, int Major)> MajorsAskedFor { get; init; } = [];
 
-    /// <summary>The packages that lie in a local folder, where it was for us to find them.</summary>
+    /// <summary>The packages that were found locally. Empty if the build supplied the references.</summary>
     public ImmutableArray<PackageFolder> Packages { get; init; } = [];
 
-    /// <summary>Packages whose assemblies were found.</summary>
+    /// <summary>The number of packages whose assemblies were found.</summary>
     public int PackagesResolved { get; init; }
 
     /// <inheritdoc cref="LoadQuality.PackagesRestored"/>
@@ -43,16 +43,17 @@ internal sealed record ResolvedReferences
 }
 
 /// <summary>
-/// Finds what a project compiles against: restored packages, else the requested versions in the local folders, else the libraries that the tool brings;
-/// and the framework. References are shared by all projects.
+/// Resolves the framework and package references of a project. Prefers restored packages, then the requested versions in the
+/// local package folders, then the libraries bundled with the tool. All projects share the metadata references.
 /// </summary>
 internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frameworks, PackageFolders folders)
 {
     private readonly ConcurrentDictionary<string, MetadataReference> _metadata = new(ScanRoot.PathComparer);
     private readonly ConcurrentDictionary<string, Version?> _versions = new(ScanRoot.PathComparer);
 
+    /// <summary>Resolves the references of a project.</summary>
     /// <param name="project">The project.</param>
-    /// <param name="referenced">Projects it references, also indirectly: their packages flow to it.</param>
+    /// <param name="referenced">The directly and indirectly referenced projects, whose packages flow to the project.</param>
     public ResolvedReferences Resolve(ProjectFile project, IReadOnlyList<ProjectFile> referenced)
     {
         if (project.CompilerReferences is { } given)
@@ -63,26 +64,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         var gaps = new List<Gap>();
         var framework = frameworks.Paths(FrameworkAssemblies.Net, project.Framework);
         var aspNetCore = frameworks.Paths(FrameworkAssemblies.AspNetCore, project.Framework);
-        if (framework.IsEmpty)
-        {
-            gaps.Add(
-                new Gap(
-                    root.At(project.Path),
-                    "No .NET reference assemblies were found; the project is read without them.",
-                    GapKind.Error
-                )
-            );
-        }
-        else if (project.Framework.Framework == FrameworkConstants.FrameworkIdentifiers.Net)
-        {
-            gaps.Add(
-                new Gap(
-                    root.At(project.Path),
-                    $"Reference assemblies of {project.Framework.GetShortFolderName()} are not used; the project is read against .NET.",
-                    GapKind.Note
-                )
-            );
-        }
+        ReportFrameworkGaps(project, framework, gaps);
 
         var assemblies = new AssemblySet(AssemblyVersion);
         assemblies.AddRange(framework);
@@ -125,7 +107,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             .Where(r => !found.Contains(r.Id) && !StandIn(r.Id, framework, aspNetCore, assemblies))
             .ToArray();
 
-        // It is a part of .NET Framework and needs no package there.
+        // System.Data.SqlClient is part of .NET Framework, so those projects use it without a package reference.
         PackageRequest[] included =
             project.Framework.Framework == FrameworkConstants.FrameworkIdentifiers.Net
                 ? [new PackageRequest("System.Data.SqlClient", VersionRange.All, IsDirect: false)]
@@ -133,7 +115,8 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         var libraries = ShippedLibraries.For(missing.Concat(included), found.Contains);
         if (libraries.Count > 0)
         {
-            // What they extend (IServiceCollection, IHttpClientBuilder, IDistributedCache) ships with ASP.NET Core.
+            // The types that the libraries extend (IServiceCollection, IHttpClientBuilder, IDistributedCache) are in ASP.NET
+            // Core.
             AddExtensions(aspNetCore, assemblies);
             assemblies.AddMissing(libraries.SelectMany(l => l.Assemblies));
         }
@@ -145,24 +128,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         // A missing dependency of a local package is not listed. Otherwise, having that package would lower the coverage.
         var requested = direct.Select(r => r.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var unknown = stoodIn[false].Where(id => requested.Contains(id) && !privateOnly.Contains(id)).ToImmutableArray();
-        string[] unstated =
-        [
-            .. project
-                .Packages.Where(p =>
-                    string.IsNullOrWhiteSpace(p.Version) && !p.HasNoVersion && !p.IsPrivate && !unknown.Contains(p.Id)
-                )
-                .Select(p => p.Id),
-        ];
-        if (unstated.Length > 0)
-        {
-            gaps.Add(
-                new Gap(
-                    root.At(project.Path),
-                    $"No scanned file specifies a version for {string.Join(", ", unstated)}; only a restore can choose one.",
-                    GapKind.Note
-                )
-            );
-        }
+        ReportUnspecifiedVersions(project, unknown, gaps);
 
         return new ResolvedReferences
         {
@@ -182,7 +148,56 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         };
     }
 
-    /// <summary>What the build hands to the compiler. A referenced project takes part as a compilation, not as an assembly that may not exist yet.</summary>
+    private void ReportFrameworkGaps(ProjectFile project, ImmutableArray<string> frameworkAssemblies, List<Gap> gaps)
+    {
+        if (frameworkAssemblies.IsEmpty)
+        {
+            gaps.Add(
+                new Gap(
+                    root.At(project.Path),
+                    "No .NET reference assemblies were found; the project is read without them.",
+                    GapKind.Error
+                )
+            );
+        }
+        else if (project.Framework.Framework == FrameworkConstants.FrameworkIdentifiers.Net)
+        {
+            gaps.Add(
+                new Gap(
+                    root.At(project.Path),
+                    $"Reference assemblies of {project.Framework.GetShortFolderName()} are not used; the project is read against .NET.",
+                    GapKind.Note
+                )
+            );
+        }
+    }
+
+    private void ReportUnspecifiedVersions(ProjectFile project, ImmutableArray<string> missingPackageIds, List<Gap> gaps)
+    {
+        string[] idsWithoutVersion =
+        [
+            .. project
+                .Packages.Where(p =>
+                    string.IsNullOrWhiteSpace(p.Version) && !p.HasNoVersion && !p.IsPrivate && !missingPackageIds.Contains(p.Id)
+                )
+                .Select(p => p.Id),
+        ];
+        if (idsWithoutVersion.Length > 0)
+        {
+            gaps.Add(
+                new Gap(
+                    root.At(project.Path),
+                    $"No scanned file specifies a version for {string.Join(", ", idsWithoutVersion)}; only a restore can choose one.",
+                    GapKind.Note
+                )
+            );
+        }
+    }
+
+    /// <summary>
+    /// Uses the references that the build passes to the compiler. Outputs of referenced projects are skipped, because they may
+    /// not exist yet and those projects are referenced as compilations.
+    /// </summary>
     private ResolvedReferences OfCompiler(
         ImmutableArray<string> paths,
         ProjectFile project,
@@ -203,7 +218,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         };
     }
 
-    /// <summary>The project's own packages, and those of projects that it references unless they are private there.</summary>
+    /// <summary>Returns the packages of the project and the non-private packages of the projects that it references.</summary>
     private static List<PackageRequest> Requests(ProjectFile project, IReadOnlyList<ProjectFile> referenced)
     {
         var requests = new Dictionary<string, PackageRequest>(StringComparer.OrdinalIgnoreCase);
@@ -241,7 +256,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             {
                 if (ProjectAssets.Read(path, project.Framework, folders) is { } assets)
                 {
-                    // The file can name a package folder inside the repository, where a link can lead anywhere.
+                    // The file can specify a package folder inside the repository, where a symbolic link can point anywhere.
                     return assets
                         .Packages.Where(p => !p.Value.Assemblies.Append(p.Value.Folder).OfType<string>().Any(root.IsEscapedBy))
                         .ToDictionary(StringComparer.OrdinalIgnoreCase);
@@ -256,7 +271,10 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
         return ImmutableDictionary<string, RestoredPackage>.Empty;
     }
 
-    /// <summary>A package that the framework contains, or that ASP.NET Core contains and a worker or console project restores by itself.</summary>
+    /// <summary>
+    /// Returns true if .NET or ASP.NET Core contains the assembly of a missing package, and adds the ASP.NET Core assemblies if
+    /// needed. Worker and console projects reference those assemblies as packages.
+    /// </summary>
     private static bool StandIn(
         string id,
         ImmutableArray<string> framework,
@@ -307,12 +325,12 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblies frame
             }
             catch (Exception e) when (e is BadImageFormatException or IOException or UnauthorizedAccessException)
             {
-                // A file that is no assembly loses against any that is one.
+                // A null version never replaces the version of a valid assembly.
                 return null;
             }
         });
 
-    /// <summary>Assemblies by simple name; of two with one name the higher version stays, as the build decides.</summary>
+    /// <summary>Holds assembly paths by simple name. As in MSBuild, the higher version wins a name conflict.</summary>
     private sealed class AssemblySet(Func<string, Version?> version)
     {
         private readonly SortedDictionary<string, string> _paths = new(StringComparer.OrdinalIgnoreCase);

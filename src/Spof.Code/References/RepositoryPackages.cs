@@ -3,12 +3,12 @@ using Spof.Code.Projects;
 namespace Spof.Code.References;
 
 /// <summary>
-/// Reads a project of the scan in place of the package that it builds, where that package lies in no local folder. A package that was
-/// restored stays: it is what the program runs with, and the source may have moved on since.
+/// Replaces a package that is not available locally with the scanned project that builds it. A restored package is kept,
+/// because the program runs with that version and the source may have changed since.
 /// </summary>
 internal static class RepositoryPackages
 {
-    /// <returns>The projects, with such packages as project references, and a note for each.</returns>
+    /// <summary>Returns the projects with such packages replaced by project references, and a note gap for each one.</summary>
     public static IReadOnlyDictionary<string, ProjectFile> Join(
         IReadOnlyDictionary<string, ProjectFile> projects,
         PackageFolders folders,
@@ -25,7 +25,7 @@ internal static class RepositoryPackages
         {
             foreach (var package in project.Packages)
             {
-                // Of several that build it, none is known to be meant; one that needs the project itself cannot be.
+                // Skip the package if several projects build it or if the reference would create a cycle.
                 if (
                     sources[package.Id].ToArray() is [var source]
                     && folders.Find(package.Id, PackageVersions.ParseRange(package.Version)) is null

@@ -4,12 +4,14 @@ using Microsoft.Build.Locator;
 
 namespace Spof.Code.References;
 
-/// <summary>Finds the folder that holds the .NET SDK, its targeting packs and shared frameworks. No part of the SDK is loaded or run.</summary>
+/// <summary>Finds the .NET installation, with its targeting packs and shared frameworks, without loading the SDK.</summary>
 internal static class SdkLocation
 {
     private static readonly Lazy<IReadOnlyList<string>> Found = new(Find);
 
-    /// <summary>Where a runtime is installed that the path does not lead to, by system and distribution.</summary>
+    /// <summary>
+    /// The default .NET installation folders on Windows, macOS and Linux, for a runtime that is not on the path.
+    /// </summary>
     private static readonly string[] UsualFolders =
     [
         Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.ProgramFiles), "dotnet"),
@@ -18,12 +20,12 @@ internal static class SdkLocation
         "/usr/lib/dotnet",
     ];
 
-    /// <summary>Folders to look in, best first: that of the installed SDK, then that of the runtime.</summary>
+    /// <summary>Returns the installation folders to search: that of the SDK first, then that of the runtime.</summary>
     public static IReadOnlyList<string> Folders() => Found.Value;
 
     private static IReadOnlyList<string> Find() => [.. new[] { SdkFolder(), RuntimeFolder() }.OfType<string>().Distinct()];
 
-    /// <summary>The folder of the runtime that the tool runs on; compiled to machine code it needs none, and any that is installed serves.</summary>
+    /// <summary>Returns the folder of the current runtime or, in a Native AOT build, of any installed runtime.</summary>
     private static string? RuntimeFolder()
     {
         // <dotnet>/shared/Microsoft.NETCore.App/<version>/
@@ -31,7 +33,7 @@ internal static class SdkLocation
         return UsualFolders.Prepend(own).FirstOrDefault(f => Directory.Exists(Path.Join(f, "shared", "Microsoft.NETCore.App")));
     }
 
-    /// <summary>The <c>dotnet</c> that belongs to the installed SDK, else the one on the path.</summary>
+    /// <summary>Returns the path of the installed <c>dotnet</c> executable, or only its file name if none is found.</summary>
     public static string DotnetHost()
     {
         var name = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
@@ -43,8 +45,8 @@ internal static class SdkLocation
     {
         try
         {
-            // All versions of an SDK share one folder. It is asked for from a place without a global.json: of one that asks for an absent
-            // version, the host would tell on the standard output of this process, in the midst of the user's JSON.
+            // All SDK versions share one folder. Query from a directory without a global.json: if that file required a missing
+            // version, the host would write an error to this process's standard output and corrupt the JSON output.
             var found = MSBuildLocator
                 .QueryVisualStudioInstances(
                     new VisualStudioInstanceQueryOptions
@@ -59,7 +61,7 @@ internal static class SdkLocation
         catch (Exception e)
             when (e is InvalidOperationException or IOException or DllNotFoundException or EntryPointNotFoundException)
         {
-            // No SDK is installed, or none that answers: the runtime serves.
+            // No working SDK is installed, so the runtime folder is used instead.
             return null;
         }
     }

@@ -2,11 +2,11 @@ using NuGet.Versioning;
 
 namespace Spof.Code.References;
 
-/// <summary>A package that the tool brings along.</summary>
-/// <param name="Id">Package id.</param>
-/// <param name="Version">Its version; null when its own assemblies are not here, only the libraries that come with it.</param>
-/// <param name="Assemblies">Full paths of its reference assemblies.</param>
-/// <param name="Brings">Ids of the packages that come with it.</param>
+/// <summary>Represents a package whose reference assemblies are bundled with the tool.</summary>
+/// <param name="Id">The package ID.</param>
+/// <param name="Version">The version, or null if only the dependencies of the package are bundled.</param>
+/// <param name="Assemblies">The full paths of the reference assemblies.</param>
+/// <param name="Brings">The IDs of the packages that this package depends on.</param>
 internal sealed record ShippedLibrary(
     string Id,
     NuGetVersion? Version,
@@ -15,23 +15,23 @@ internal sealed record ShippedLibrary(
 );
 
 /// <summary>
-/// The libraries that facts look for, as reference assemblies that lie beside this one. Calls of a project bind against them where its
-/// packages were never restored. <c>Spof.Libraries</c> makes them out of the real packages.
+/// Provides the bundled reference assemblies of the libraries that the analyzers recognize, so that calls bind even if a
+/// project's packages were never restored. <c>Spof.Libraries</c> generates them from the real packages.
 /// </summary>
 internal static class ShippedLibraries
 {
     public static string Folder { get; } = Path.Join(AppContext.BaseDirectory, "libraries");
 
-    /// <summary>One package a line.</summary>
+    /// <summary>The path of the tab-separated index file, which lists one package per line.</summary>
     public static string Index { get; } = Path.Join(Folder, "index.txt");
 
     private static readonly Lazy<ILookup<string, ShippedLibrary>> ById = new(() =>
         File.ReadLines(Index).Select(Parse).ToLookup(l => l.Id, StringComparer.OrdinalIgnoreCase)
     );
 
-    /// <summary>The libraries that stand in for packages, with all that comes with them.</summary>
-    /// <param name="missing">Packages that were not found.</param>
-    /// <param name="isPresent">Tells by id which packages were: they are used as they are.</param>
+    /// <summary>Returns the bundled libraries that replace the missing packages, including their dependencies.</summary>
+    /// <param name="missing">The packages that were not found.</param>
+    /// <param name="isPresent">Returns true for the ID of a package that was found and must not be replaced.</param>
     public static IReadOnlyCollection<ShippedLibrary> For(IEnumerable<PackageRequest> missing, Func<string, bool> isPresent)
     {
         var chosen = new Dictionary<string, ShippedLibrary>(StringComparer.OrdinalIgnoreCase);
@@ -55,7 +55,7 @@ internal static class ShippedLibraries
         return chosen.Values;
     }
 
-    /// <summary>The lowest major version that is not below the wanted one, else the highest.</summary>
+    /// <summary>Returns the lowest version with at least the requested major version, or else the highest version.</summary>
     private static ShippedLibrary? Nearest(IEnumerable<ShippedLibrary> versions, NuGetVersion? wanted)
     {
         var sorted = versions.OrderBy(v => v.Version).ToArray();

@@ -5,8 +5,8 @@ using SpofAnalyzers.Code;
 namespace Spof.Code.Sources;
 
 /// <summary>
-/// JSON files that the code of a project adds to its configuration, by what it writes: <c>AddJsonFile("ocelot.json")</c>,
-/// <c>AddJsonFile($"modules.{module}.json")</c>. A part that is computed may be anything.
+/// Represents the JSON files that a project adds to its configuration in code, such as <c>AddJsonFile("ocelot.json")</c> or
+/// <c>AddJsonFile($"modules.{module}.json")</c>. Each interpolation is treated as a wildcard.
 /// </summary>
 internal sealed class AddedConfiguration
 {
@@ -17,8 +17,7 @@ internal sealed class AddedConfiguration
 
     private AddedConfiguration(IEnumerable<string> patterns) => _patterns = [.. patterns];
 
-    /// <param name="trees">The sources of the project.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <summary>Collects the file name patterns from all <c>AddJsonFile</c> calls in the sources of a project.</summary>
     public static AddedConfiguration In(IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) =>
         new(
             trees
@@ -31,16 +30,18 @@ internal sealed class AddedConfiguration
                 .Distinct(StringComparer.Ordinal)
         );
 
-    /// <summary>The files of an earlier reading.</summary>
+    /// <summary>Creates patterns from the file paths that a previous scan found.</summary>
     public static AddedConfiguration FromEarlierFiles(IEnumerable<string> paths) => new(paths);
 
-    /// <summary>True when some of the files lie in folders below the project.</summary>
+    /// <summary>Whether any pattern refers to a subfolder of the project.</summary>
     public bool HasFolders => Array.Exists(_patterns, p => p.Contains('/', StringComparison.Ordinal));
 
-    /// <param name="path">Path relative to the project, with forward slashes.</param>
+    /// <summary>Returns true if a pattern matches the path, which is project-relative and uses forward slashes.</summary>
     public bool Names(string path) => Array.Exists(_patterns, p => FileSystemName.MatchesSimpleExpression(p, path));
 
-    /// <summary>Null for what is no name of a JSON file, or says nothing but that.</summary>
+    /// <summary>
+    /// Returns the pattern for an argument, or null unless it ends in <c>.json</c> and has a literal name part.
+    /// </summary>
     private static string? PatternOf(ExpressionSyntax argument)
     {
         var text = argument switch

@@ -4,8 +4,8 @@ using Spof.Code.Projects;
 namespace Spof.Code.Sources;
 
 /// <summary>
-/// Reads the <c>.editorconfig</c> and <c>.globalconfig</c> files between the sources of a project and the scanned root, each once. Those
-/// above the root or behind a link that leaves it are not read.
+/// Reads and caches the <c>.editorconfig</c> and <c>.globalconfig</c> files between the sources of a project and the scan root.
+/// Files above the root, or behind a symbolic link that leaves it, are not read.
 /// </summary>
 internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isExcluded)
 {
@@ -20,11 +20,11 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
         var folders = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var path in project.Sources.Append(project.Path))
         {
-            for (
-                var at = Path.GetDirectoryName(path);
-                at is not null && root.Contains(at) && folders.Add(at);
-                at = Path.GetDirectoryName(at)
-            ) { }
+            var folder = Path.GetDirectoryName(path);
+            while (folder is not null && root.Contains(folder) && folders.Add(folder))
+            {
+                folder = Path.GetDirectoryName(folder);
+            }
         }
 
         var read = folders
@@ -52,7 +52,7 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
             var text = SourceFile.Read(path);
             foreach (var line in text.Lines)
             {
-                // Each wildcard may stand for any length: a header with many of them would be matched for hours.
+                // Matching a section name with many wildcards can backtrack for hours.
                 var content = line.ToString().AsSpan().TrimStart();
                 if (content.StartsWith("[") && content.Count('*') - content.Count("**") > MaxWildcards)
                 {

@@ -4,18 +4,22 @@ using SpofAnalyzers.Rules;
 
 namespace Spof.Code.Sources;
 
-/// <summary>A catalogue file that was read.</summary>
-/// <param name="Path">Full path.</param>
-/// <param name="Text">Its text; null when nothing of it counts.</param>
-/// <param name="Gaps">What was not understood.</param>
+/// <summary>Represents the result of reading a catalog file.</summary>
+/// <param name="Path">The full path of the file.</param>
+/// <param name="Text">The text of the file, or null if it is excluded or unreadable.</param>
+/// <param name="Gaps">The errors that occurred while reading the file.</param>
 internal sealed record CatalogueFile(string Path, SourceText? Text, ImmutableArray<Gap> Gaps)
 {
-    /// <summary>The file for the manifest reader. Null unless it is in a package and has models of operators or Terraform modules.</summary>
+    /// <summary>
+    /// The catalog to pass to the manifest reader. Null unless the file is in a package and models operators or Terraform
+    /// modules.
+    /// </summary>
     public CatalogueText? ForManifests { get; init; }
 
-    /// <param name="path">Full path.</param>
-    /// <param name="root">The scanned root.</param>
-    /// <param name="package">Id of the package that the file lies in; null for none.</param>
+    /// <summary>Reads and validates a catalog file. Errors are returned as gaps.</summary>
+    /// <param name="path">The full path of the file.</param>
+    /// <param name="root">The scan root.</param>
+    /// <param name="package">The ID of the package that contains the file, or null.</param>
     public static CatalogueFile Read(string path, ScanRoot root, string? package = null)
     {
         var from = package is null ? "" : $" of package '{package}'";

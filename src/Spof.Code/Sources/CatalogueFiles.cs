@@ -5,9 +5,9 @@ using SpofAnalyzers.Rules;
 
 namespace Spof.Code.Sources;
 
-/// <summary>The catalogues that hold for a project.</summary>
-/// <param name="Catalogues">What counts first first.</param>
-/// <param name="Gaps">Files, and entries of files, that were not understood.</param>
+/// <summary>Represents the catalogs that apply to a project.</summary>
+/// <param name="Catalogues">The catalogs, highest precedence first.</param>
+/// <param name="Gaps">The files and entries that could not be read.</param>
 internal sealed record ProjectCatalogues(IReadOnlyList<Catalogue> Catalogues, ImmutableArray<Gap> Gaps)
 {
     public static ProjectCatalogues None { get; } = new([], []);
@@ -17,8 +17,8 @@ internal sealed record ProjectCatalogues(IReadOnlyList<Catalogue> Catalogues, Im
 }
 
 /// <summary>
-/// Finds the catalogues of a project, each file read once: <c>spof.catalogue.json</c> in its folder and in each folder above it up to the
-/// scanned root, those that its packages ship, and those that a build names.
+/// Loads and caches the catalogs of a project: each <c>spof.catalogue.json</c> from the project folder up to the scan root,
+/// the catalogs that the build specifies, and those in the project's packages.
 /// </summary>
 internal sealed class CatalogueFiles(ScanRoot root, Func<string, bool> isExcluded)
 {
@@ -31,7 +31,7 @@ internal sealed class CatalogueFiles(ScanRoot root, Func<string, bool> isExclude
         string[] above = [.. Above(project.Directory)];
         var files = above
             .Select(path => Once(_found, path, Read))
-            // What a build names it has read itself, wherever that lies.
+            // Files that the build specifies are read even outside the scan root, because the build has already read them.
             .Concat(
                 project
                     .GivenCatalogues.Except(above, ScanRoot.PathComparer)
@@ -66,8 +66,13 @@ internal sealed class CatalogueFiles(ScanRoot root, Func<string, bool> isExclude
         }
     }
 
-    private CatalogueFile Read(string path) =>
-        isExcluded(path) ? new CatalogueFile(path, null, [])
-        : root.Contains(path) ? CatalogueFile.Read(path, root)
-        : CatalogueFile.Unread(path, root.CreateLinkGap(path));
+    private CatalogueFile Read(string path)
+    {
+        if (isExcluded(path))
+        {
+            return new CatalogueFile(path, null, []);
+        }
+
+        return root.Contains(path) ? CatalogueFile.Read(path, root) : CatalogueFile.Unread(path, root.CreateLinkGap(path));
+    }
 }

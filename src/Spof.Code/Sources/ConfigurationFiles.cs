@@ -4,8 +4,8 @@ using Spof.Text;
 namespace Spof.Code.Sources;
 
 /// <summary>The configuration files of a project.</summary>
-/// <param name="Files">Parsed, base before overlays, own files of the application last: the order in which .NET reads them.</param>
-/// <param name="Texts">Texts of those that .NET reads by itself, by relative path, for facts that join code with a value.</param>
+/// <param name="Files">The parsed files in .NET load order: base files before overlays, application-specific files last.</param>
+/// <param name="Texts">The text of each file that .NET loads by default, for analyses that relate code to a setting.</param>
 /// <param name="Gaps">Files that could not be read.</param>
 internal sealed record ProjectConfiguration(
     ImmutableArray<ConfigurationFile> Files,
@@ -14,12 +14,12 @@ internal sealed record ProjectConfiguration(
 );
 
 /// <summary>
-/// Reads <c>appsettings*.json</c> and <c>{App}.settings*.json</c> beside a project file, and the files that its code adds. Raw values are parsed
-/// for endpoints and dropped.
+/// Reads <c>appsettings*.json</c> and <c>{App}.settings*.json</c> in a project folder, and the JSON files that the code adds.
+/// Raw values are parsed for endpoints and then discarded.
 /// </summary>
 internal static class ConfigurationFiles
 {
-    /// <summary>Environments that have files of their own by custom; any other name is one where a file without it lies beside.</summary>
+    /// <summary>Standard environment names. Any other suffix is an environment only if a file without it also exists.</summary>
     private static readonly string[] Environments = ["Development", "Staging", "Production"];
 
     public static ProjectConfiguration Read(
@@ -104,7 +104,10 @@ internal static class ConfigurationFiles
             );
     }
 
-    /// <summary>What code adds is read after the files that .NET reads by itself, and wins over them.</summary>
+    /// <summary>
+    /// Returns the environment of a file that the code adds, or null if the code does not add it. Such files are marked
+    /// application-specific because they override the default files.
+    /// </summary>
     private static (string? Environment, bool IsAppSpecific)? OfAdded(string path, string directory, AddedConfiguration added)
     {
         if (!added.Names(Path.GetRelativePath(directory, path).Replace(Path.DirectorySeparatorChar, '/')))
@@ -125,7 +128,7 @@ internal static class ConfigurationFiles
 
     private static ImmutableArray<Setting> SettingsOf(JsonValue json, string path)
     {
-        // Of a key that is written twice the last one counts, as in the configuration system.
+        // For a duplicate key the last value wins, as in the configuration system.
         var settings = new Dictionary<string, Setting>(StringComparer.OrdinalIgnoreCase);
         foreach (var leaf in JsonSettings.Flatten(json).Where(l => l.Key.Length > 0))
         {
@@ -140,15 +143,29 @@ internal static class ConfigurationFiles
         return [.. settings.Values];
     }
 
-    /// <summary>Null for files that .NET does not read as configuration of this application.</summary>
-    private static (string? Environment, bool IsAppSpecific)? EnvironmentOf(string name, string assembly) =>
-        Overlay(name, "appsettings") is { } overlay ? (overlay.Environment, false)
-        : Overlay(name, assembly + ".settings") is { } own ? (own.Environment, true)
-        : null;
+    /// <summary>Returns the environment of a file that .NET loads by default, or null for any other file.</summary>
+    private static (string? Environment, bool IsAppSpecific)? EnvironmentOf(string name, string assembly)
+    {
+        if (Overlay(name, "appsettings") is { } appSettings)
+        {
+            return (appSettings.Environment, false);
+        }
 
-    private static (string? Environment, bool IsOverlay)? Overlay(string name, string stem) =>
-        name.Equals(stem, StringComparison.OrdinalIgnoreCase) ? (null, false)
-        : name.Length > stem.Length + 1 && name.StartsWith(stem, StringComparison.OrdinalIgnoreCase) && name[stem.Length] == '.'
-            ? (name[(stem.Length + 1)..], true)
-        : null;
+        return Overlay(name, assembly + ".settings") is { } appSpecific ? (appSpecific.Environment, true) : null;
+    }
+
+    /// <summary>Matches <c>{stem}</c> or <c>{stem}.{Environment}</c>. Returns null for any other name.</summary>
+    private static (string? Environment, bool IsOverlay)? Overlay(string name, string stem)
+    {
+        if (name.Equals(stem, StringComparison.OrdinalIgnoreCase))
+        {
+            return (null, false);
+        }
+
+        var hasEnvironmentSuffix =
+            name.Length > stem.Length + 1
+            && name.StartsWith(stem, StringComparison.OrdinalIgnoreCase)
+            && name[stem.Length] == '.';
+        return hasEnvironmentSuffix ? (name[(stem.Length + 1)..], true) : null;
+    }
 }

@@ -2,10 +2,10 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Spof.Code.Sources;
 
-/// <summary>The types that sources declare outside of other types, by name alone: nothing is bound.</summary>
+/// <summary>Tracks the names of the top-level types that syntax trees declare, without semantic analysis.</summary>
 internal sealed class DeclaredTypes
 {
-    /// <summary>By name with namespace and number of type parameters: true when each declaration is a partial one.</summary>
+    /// <summary>Maps each qualified type name and arity to whether all declarations of the type are partial.</summary>
     private readonly Dictionary<string, bool> _types = new(StringComparer.Ordinal);
 
     public static DeclaredTypes In(IEnumerable<SyntaxTree> trees)
@@ -19,7 +19,7 @@ internal sealed class DeclaredTypes
         return types;
     }
 
-    /// <returns>False, and nothing is added, when one of the types is there already and either declaration is whole.</returns>
+    /// <summary>Adds the types of a tree. Adds nothing and returns false if one conflicts with an existing type.</summary>
     public bool TryAdd(SyntaxTree tree)
     {
         var own = new Dictionary<string, bool>(StringComparer.Ordinal);
@@ -57,13 +57,12 @@ internal sealed class DeclaredTypes
             DelegateDeclarationSyntax type => (type.Identifier.ValueText, type.TypeParameterList?.Parameters.Count ?? 0),
             _ => (null, 0),
         };
-        return name is null
-            ? null
-            : string.Join(
-                '.',
-                member.Ancestors().OfType<BaseNamespaceDeclarationSyntax>().Reverse().Select(n => n.Name.ToString()).Append(name)
-            )
-                + "`"
-                + parameters;
+        if (name is null)
+        {
+            return null;
+        }
+
+        var namespaces = member.Ancestors().OfType<BaseNamespaceDeclarationSyntax>().Reverse().Select(n => n.Name.ToString());
+        return string.Join('.', namespaces.Append(name)) + "`" + parameters;
     }
 }

@@ -5,17 +5,20 @@ using Spof.Code.Projects;
 namespace Spof.Code.Sources;
 
 /// <summary>
-/// A project that builds for several frameworks is read for the most capable one, which is what runs. What stands in its files for the
-/// others alone is told: the answer lacks it only where one of those is deployed.
+/// Reports code that a multi-targeted project compiles only for frameworks that are not analyzed. The omission affects the
+/// result only if one of those frameworks is deployed.
 /// </summary>
 internal static class OtherFrameworkCode
 {
-    /// <summary>Files that are named in a note; the others are only counted.</summary>
+    /// <summary>The maximum number of files to name in a gap. The rest are only counted.</summary>
     private const int MaxNamed = 5;
 
-    /// <param name="root">The scanned root.</param>
+    /// <summary>
+    /// Returns one gap for conditional code and one for whole files that only other frameworks compile, if any.
+    /// </summary>
+    /// <param name="root">The scan root.</param>
     /// <param name="project">The project.</param>
-    /// <param name="written">Its trees, parsed for the chosen framework.</param>
+    /// <param name="written">The handwritten syntax trees, parsed for the selected framework.</param>
     public static IEnumerable<Gap> NotRead(ScanRoot root, ProjectFile project, IEnumerable<SyntaxTree> written)
     {
         if (project.OtherFrameworks.IsEmpty)
@@ -60,7 +63,7 @@ internal static class OtherFrameworkCode
     private static string Some(IReadOnlyCollection<string> names) =>
         string.Join(", ", names.Take(MaxNamed)) + (names.Count > MaxNamed ? $" and {names.Count - MaxNamed} more" : "");
 
-    /// <summary>Where the first such code of a file begins, and for which frameworks it is.</summary>
+    /// <summary>Returns the start of the first code that only other frameworks compile, and those frameworks, or null.</summary>
     private static (int Position, IReadOnlyList<string> Frameworks)? FirstIn(
         SyntaxTree tree,
         ImmutableArray<OtherFramework> others
@@ -89,7 +92,7 @@ internal static class OtherFrameworkCode
         return first is { } position ? (position, frameworks) : null;
     }
 
-    /// <summary>Parts of a file that conditions leave out, without the space around them.</summary>
+    /// <summary>Returns the spans that <c>#if</c> directives disable, without surrounding whitespace.</summary>
     private static TextSpan[] DisabledIn(SyntaxTree tree)
     {
         var top = tree.GetRoot();

@@ -5,14 +5,14 @@ using SpofAnalyzers.Rules;
 namespace Spof.Code.Sources;
 
 /// <summary>
-/// Reads the catalogues that a package ships in its folder <c>spof</c>. Its build files, which hand them to the compiler, are not
-/// evaluated: the place is the convention. What a package holds is as little trusted as the scanned tree.
+/// Reads the catalogs in the <c>spof</c> folder of a package. The folder is a convention, so the package's build files are not
+/// evaluated. Package contents are untrusted, like the scanned repository.
 /// </summary>
 internal sealed class PackageCatalogues(ScanRoot root)
 {
     private const string FolderName = "spof";
 
-    /// <summary>A package needs one.</summary>
+    /// <summary>The maximum number of catalogs to read from a package. A typical package has one.</summary>
     private const int MaxFiles = 16;
 
     private readonly ConcurrentDictionary<string, Lazy<ImmutableArray<CatalogueFile>>> _byPackage = new(ScanRoot.PathComparer);

@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace Spof.Code.Sources;
 
-/// <summary>What <c>.editorconfig</c> and <c>.globalconfig</c> files say about the files of one project, as the compiler reads them.</summary>
+/// <summary>Provides the <c>.editorconfig</c> and <c>.globalconfig</c> settings of a project, as the compiler does.</summary>
 internal sealed class ProjectAnalyzerConfig
 {
     private readonly AnalyzerConfigSet _set;
@@ -20,16 +20,18 @@ internal sealed class ProjectAnalyzerConfig
         Severities = new SeveritiesOf(this);
     }
 
-    /// <summary>Files that were not read.</summary>
+    /// <summary>The gaps for configuration files that could not be read.</summary>
     public ImmutableArray<Gap> Gaps { get; }
 
-    /// <summary>The keys of the rules, per file and for the project.</summary>
+    /// <summary>The rule options, per file and for the whole project.</summary>
     public AnalyzerConfigOptionsProvider Options { get; }
 
-    /// <summary>The severities, for the compilation to apply.</summary>
+    /// <summary>The configured diagnostic severities, to pass to the compilation options.</summary>
     public SyntaxTreeOptionsProvider Severities { get; }
 
-    /// <summary>Trees carry the path relative to the scanned folder; sections are written for full ones.</summary>
+    /// <summary>
+    /// Returns the options for a path relative to the scanned folder. Sections are matched against the full path.
+    /// </summary>
     private AnalyzerConfigOptionsResult OptionsForTree(string path) =>
         _byPath.GetOrAdd(path, p => _set.GetOptionsForSourcePath(ScanRoot.Combine(_root.Folder, p)));
 
@@ -49,7 +51,7 @@ internal sealed class ProjectAnalyzerConfig
         public override bool TryGetValue(string key, [NotNullWhen(true)] out string? value) => keys.TryGetValue(key, out value);
     }
 
-    /// <summary>A severity for the rule counts before one for its category, and that before one for all rules.</summary>
+    /// <summary>Resolves a severity from the setting for the rule, then for its category, then for all analyzers.</summary>
     private sealed class SeveritiesOf(ProjectAnalyzerConfig config) : SyntaxTreeOptionsProvider
     {
         private static readonly string[] Bulk =

@@ -2,7 +2,7 @@ using Spof.Code.Projects;
 
 namespace Spof.Code.Sources;
 
-/// <summary>Puts referenced projects before those that reference them and cuts cycles.</summary>
+/// <summary>Sorts projects topologically by their references, and reports and ignores circular references.</summary>
 internal sealed class ProjectOrder
 {
     private readonly IReadOnlyDictionary<string, ProjectFile> _projects;
@@ -18,12 +18,12 @@ internal sealed class ProjectOrder
         _projects = projects;
     }
 
-    /// <summary>Referenced projects first.</summary>
+    /// <summary>All projects, each after the projects that it references.</summary>
     public IReadOnlyList<ProjectFile> Sorted => _sorted;
 
     public IReadOnlyList<Gap> Gaps => _gaps;
 
-    /// <summary>The projects that one references, also indirectly, in order.</summary>
+    /// <summary>Returns the projects that a project references directly or indirectly, in dependency order.</summary>
     public IReadOnlyList<ProjectFile> ClosureOf(ProjectFile project) => _closures[project.Path];
 
     public static ProjectOrder SortByReferences(ScanRoot root, IReadOnlyDictionary<string, ProjectFile> projects)
@@ -39,7 +39,7 @@ internal sealed class ProjectOrder
 
     private void Visit(ProjectFile start)
     {
-        // A stack of its own: chains of references may be longer than the machine's stack likes.
+        // Use an explicit stack, because a long chain of references could overflow the call stack.
         var path = new Stack<(ProjectFile Project, int Next)>();
         if (_isDone.TryAdd(start.Path, false))
         {
@@ -78,7 +78,7 @@ internal sealed class ProjectOrder
         }
     }
 
-    /// <summary>An app host refers to the programs that it starts; their code is no part of it.</summary>
+    /// <summary>Returns true if an AppHost references the other project only to launch it, not to compile against it.</summary>
     private static bool Starts(ProjectFile project, ProjectFile other) =>
         project.Kind == ProjectKind.AppHost && other.Kind != ProjectKind.Library;
 

@@ -1,6 +1,6 @@
 namespace Spof.Code.Sources;
 
-/// <summary>The place of a <see cref="RazorPiece"/> in the generated class.</summary>
+/// <summary>Specifies where a <see cref="RazorPiece"/> belongs in the generated class.</summary>
 internal enum RazorPieceKind
 {
     /// <summary>Part of a method that renders markup.</summary>
@@ -13,18 +13,18 @@ internal enum RazorPieceKind
     Directive,
 }
 
-/// <summary>A fragment of the C# for a Razor file.</summary>
-/// <param name="Kind">The place of the fragment in the generated class.</param>
+/// <summary>Represents a fragment of the C# code for a Razor file.</summary>
+/// <param name="Kind">The part of the generated class that the fragment belongs to.</param>
 /// <param name="Start">The offset in the Razor file.</param>
-/// <param name="End">The end of the copied text. It equals <paramref name="Start"/> for generated text, which has no line breaks.</param>
-/// <param name="Text">The C#.</param>
+/// <param name="End">The end offset of copied text. Equals <paramref name="Start"/> for generated, single-line text.</param>
+/// <param name="Text">The C# code.</param>
 /// <param name="Directive">The name of the directive without <c>@</c>; null for the other kinds.</param>
 internal readonly record struct RazorPiece(RazorPieceKind Kind, int Start, int End, string Text, string? Directive = null);
 
 /// <summary>A parsed Razor file.</summary>
 /// <param name="Path">The full path.</param>
 /// <param name="Text">The content.</param>
-/// <param name="Pieces">The C# in source order.</param>
+/// <param name="Pieces">The C# fragments in source order.</param>
 /// <param name="IsWhole">False if a construct is malformed or nested too deeply, so that code may be missing.</param>
 internal sealed record RazorDocument(string Path, string Text, IReadOnlyList<RazorPiece> Pieces, bool IsWhole)
 {

@@ -13,7 +13,7 @@ internal sealed class RazorFiles(
     ScanBudget budget
 )
 {
-    /// <summary>So many files are named; a component library has hundreds.</summary>
+    /// <summary>The maximum number of files to name in a gap. A component library can have hundreds.</summary>
     private const int Named = 5;
 
     // Without backtracking, the time is linear in the length of the file.
@@ -22,7 +22,7 @@ internal sealed class RazorFiles(
         RegexOptions.Multiline | RegexOptions.NonBacktracking
     );
 
-    /// <summary>A return type, a name and an opening parenthesis.</summary>
+    /// <summary>Matches a return type, a name and an opening parenthesis.</summary>
     private static readonly Regex Method = new(
         @"[\w>\]?][ \t]+(?<name>\w+)\(",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking

@@ -30,7 +30,7 @@ internal enum RazorAttributeRole
     PartialName,
 }
 
-/// <summary>Classifies tags and attributes by name. The Razor compiler uses symbols for this, which do not exist before parsing.</summary>
+/// <summary>Classifies tags and attributes by name, because the symbols that the Razor compiler uses do not exist yet.</summary>
 /// <param name="arities">The number of type parameters of each Razor component in the project, by name.</param>
 /// <param name="methods">The names of the methods that the file or its code-behind file declares.</param>
 internal sealed class RazorNames(IReadOnlyDictionary<string, int> arities, IReadOnlySet<string> methods)
@@ -113,14 +113,16 @@ internal sealed class RazorNames(IReadOnlyDictionary<string, int> arities, IRead
             )
             : null;
 
-    /// <summary>Returns true for an HTML element that has no end tag. A component can have the same name with a capital letter.</summary>
+    /// <summary>Returns true for an HTML element without an end tag. In a component, a capitalized tag does not match.</summary>
     public static bool IsVoidElement(string tag, bool isInComponent) =>
         tag.StartsWith("!DOCTYPE", StringComparison.OrdinalIgnoreCase)
         || VoidElements.Contains(tag, isInComponent ? StringComparer.Ordinal : StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Returns the meaning of the attribute's value.</summary>
     /// <param name="tag">The name of the element.</param>
-    /// <param name="attribute">The name of the attribute, which is not empty. A directive attribute includes its <c>@</c>.</param>
+    /// <param name="attribute">
+    /// The name of the attribute, which is not empty. A directive attribute includes its <c>@</c>.
+    /// </param>
     /// <param name="isInComponent">True in a <c>.razor</c> file.</param>
     public static RazorAttributeRole GetRole(string tag, string attribute, bool isInComponent)
     {

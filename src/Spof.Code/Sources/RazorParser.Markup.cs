@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Spof.Code.Sources;
 
-/// <summary>This part reads HTML, component tags and tag helpers.</summary>
+/// <content>Reads HTML, component tags and tag helpers.</content>
 internal sealed partial class RazorParser
 {
     /// <summary>Reads an element inside C#. The code continues after its end tag.</summary>
@@ -26,7 +26,9 @@ internal sealed partial class RazorParser
         _isWhole &= open == 0;
     }
 
-    /// <summary>Reads a tag, a comment, a transition or one character. Returns the tag if it opens or closes an element.</summary>
+    /// <summary>
+    /// Reads a tag, a comment, a transition or one character. Returns the tag if it opens or closes an element.
+    /// </summary>
     private Tag? ReadMarkupItem()
     {
         if (Current == '<' && Peek(1) == '/')

@@ -255,7 +255,9 @@ internal sealed partial class RazorParser
         Expect(closing);
     }
 
-    /// <summary>Returns true if the current brace opens an initializer, a pattern or a switch expression. These hold no statements.</summary>
+    /// <summary>
+    /// Returns true if the current brace opens an initializer, pattern or switch expression instead of a block.
+    /// </summary>
     private bool StartsInitializer()
     {
         var before = _text.AsSpan(0, _position).TrimEnd();
@@ -364,7 +366,7 @@ internal sealed partial class RazorParser
         Write("})");
     }
 
-    /// <summary>Returns the offset of the first <paramref name="terminator"/> outside brackets and literals, or the end of the text.</summary>
+    /// <summary>Returns the offset of the first terminator outside brackets and literals, or the end of the text.</summary>
     private int FindEndOfCode(int offset, char terminator)
     {
         var depth = 0;

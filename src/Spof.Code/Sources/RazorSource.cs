@@ -6,7 +6,9 @@ using Spof.Code.Projects;
 
 namespace Spof.Code.Sources;
 
-/// <summary>Writes the class for a Razor file. The C# of the file stays on its lines; docs/architecture.md describes the output.</summary>
+/// <summary>
+/// Generates the C# class for a Razor file and preserves the line numbers of its code. See docs/architecture.md for the output.
+/// </summary>
 internal sealed class RazorSource
 {
     private const string Components = "global::Microsoft.AspNetCore.Components";
@@ -180,7 +182,9 @@ internal sealed class RazorSource
         return $"[{Components}.Inject] public {ReplaceModel(type)} {name} {{ get; set; }} = default!;";
     }
 
-    /// <summary>Closes and opens declarations. An attribute that follows a member starts another part of the partial class.</summary>
+    /// <summary>
+    /// Closes and opens declarations. An attribute that follows a member starts another part of the partial class.
+    /// </summary>
     private void Enter(Scope scope)
     {
         for (; _scope > scope; _scope--)
@@ -248,7 +252,7 @@ internal sealed class RazorSource
         _output.Append($" public override {Task} ExecuteAsync() => {Task}.CompletedTask;");
     }
 
-    /// <summary>Returns the name that the Razor compiler uses: the file name for a component and the relative path for a view.</summary>
+    /// <summary>Returns the Razor compiler's class name: the file name for a component, the relative path for a view.</summary>
     private string GetClassName()
     {
         var path = _isComponent ? Path.GetFileName(_document.Path) : Path.GetRelativePath(_project.Directory, _document.Path);

@@ -3,17 +3,18 @@ using Microsoft.CodeAnalysis.Text;
 
 namespace Spof.Code.Sources;
 
-/// <summary>Reads source files and tells generated ones.</summary>
+/// <summary>Reads source files and detects generated files and database migrations.</summary>
 internal static class SourceFile
 {
-    /// <summary>The largest source files written by hand stay far below.</summary>
+    /// <summary>The maximum file size. Handwritten source files are far smaller.</summary>
     private const long MaxBytes = 8 * 1024 * 1024;
 
-    /// <summary>Characters at the start of a file that tell who wrote it.</summary>
+    /// <summary>The number of leading characters that are searched for generated-code and migration markers.</summary>
     private const int StartLength = 4096;
 
+    /// <summary>Reads the text of a file.</summary>
     /// <exception cref="IOException">The file cannot be opened.</exception>
-    /// <exception cref="InvalidDataException">The file is too large or no text.</exception>
+    /// <exception cref="InvalidDataException">The file is too large or binary.</exception>
     public static SourceText Read(string path)
     {
         using var stream = RegularFile.OpenRead(path);
@@ -22,7 +23,7 @@ internal static class SourceFile
             throw new InvalidDataException("it is larger than 8 MB");
         }
 
-        // Not from the stream itself: that would also compute a checksum, for debuggers.
+        // SourceText.From(Stream) would also compute a checksum, which only debuggers need.
         var text = RegularFile.ReadText(stream);
         return text.Contains("\0\0", StringComparison.Ordinal)
             ? throw new InvalidDataException("it is binary")
@@ -30,11 +31,11 @@ internal static class SourceFile
     }
 
     /// <summary>
-    /// True for a database migration, by its name or its first lines: nothing else needs it, so the rest of it is not read. A folder of that
-    /// name may also hold code of the program.
+    /// Returns true if the name or header of a file identifies a database migration, which no other code depends on and can be
+    /// skipped. The folder name is not enough, because a <c>Migrations</c> folder may also contain application code.
     /// </summary>
-    /// <param name="path">Full path.</param>
-    /// <param name="relative">Path below the scanned folder, in either notation.</param>
+    /// <param name="path">The full path of the file.</param>
+    /// <param name="relative">The path relative to the scanned folder, with either kind of slash.</param>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     public static bool IsMigration(string path, string relative)
     {
@@ -56,9 +57,7 @@ internal static class SourceFile
             || start.Contains("FluentMigrator", StringComparison.Ordinal);
     }
 
-    /// <summary>True for what a tool wrote, by its name or by the marker in the comment that opens the file.</summary>
-    /// <param name="path">Path in either notation.</param>
-    /// <param name="text">Its text.</param>
+    /// <summary>Returns true if the file name or an <c>auto-generated</c> header comment marks the file as generated.</summary>
     public static bool IsGenerated(string path, SourceText text) =>
         path.EndsWith(".g.cs", StringComparison.OrdinalIgnoreCase)
         || path.EndsWith(".g.i.cs", StringComparison.OrdinalIgnoreCase)

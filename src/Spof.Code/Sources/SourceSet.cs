@@ -8,19 +8,19 @@ using Spof.Code.Projects;
 namespace Spof.Code.Sources;
 
 /// <summary>The parsed sources of a project.</summary>
-/// <param name="All">Trees to compile.</param>
-/// <param name="Written">Trees to search for facts.</param>
-/// <param name="Gaps">Files that could not be read.</param>
+/// <param name="All">All syntax trees to compile, including generated code.</param>
+/// <param name="Written">The non-generated syntax trees, which are analyzed.</param>
+/// <param name="Gaps">The files that could not be read.</param>
 internal sealed record ProjectSources(
     ImmutableArray<SyntaxTree> All,
     ImmutableArray<SyntaxTree> Written,
     ImmutableArray<Gap> Gaps
 );
 
-/// <summary>Parses sources; a file that several projects compile with the same options is parsed once.</summary>
+/// <summary>Parses the sources of projects. A file that several projects compile with the same options is parsed once.</summary>
 internal sealed class SourceSet(ScanRoot root, ScanBudget budget)
 {
-    /// <summary>No fact asks what may be null, and the compiler would walk through every method that is bound a second time for it.</summary>
+    /// <summary>Disables nullable analysis, which no rule uses and which adds a second pass over every bound method.</summary>
     private static readonly KeyValuePair<string, string>[] WithoutNullableAnalysis = [new("run-nullable-analysis", "never")];
 
     private readonly ConcurrentDictionary<(string Path, string Options), Lazy<ParsedSource>> _parsed = new();
@@ -99,7 +99,7 @@ internal sealed class SourceSet(ScanRoot root, ScanBudget budget)
             _parsed.GetOrAdd((path, key), k => new Lazy<ParsedSource>(() => Parse(k.Path, options))).Value;
     }
 
-    /// <summary>An earlier build may be an old one: what it declares a second time is left to the source that is there now.</summary>
+    /// <summary>Adds the sources of a previous build, except stale ones that redeclare a type of the current sources.</summary>
     private static void AddEarlier(
         ImmutableArray<SyntaxTree>.Builder all,
         ImmutableArray<Gap>.Builder gaps,
@@ -171,7 +171,7 @@ internal sealed class SourceSet(ScanRoot root, ScanBudget budget)
         }
     }
 
-    /// <summary>Returns the gap for a tree that is too deep, whatever kinds of syntax it nests; otherwise, null.</summary>
+    /// <summary>Returns a gap if the tree exceeds the maximum syntax depth; otherwise, null.</summary>
     private Gap? CheckDepth(SyntaxTree tree)
     {
         var pending = new Stack<(SyntaxNode Node, int Depth)>([(tree.GetRoot(), 0)]);
@@ -195,7 +195,10 @@ internal sealed class SourceSet(ScanRoot root, ScanBudget budget)
         return null;
     }
 
-    /// <summary>The first place that is no C#; what the parser made of the rest still serves. An <c>#error</c> is meant, not wrong.</summary>
+    /// <summary>
+    /// Returns a gap for the first syntax error, or null. The rest of the tree is still analyzed. An <c>#error</c> directive
+    /// (CS1029) is intentional and is ignored.
+    /// </summary>
     private static Gap? SyntaxErrorOf(SyntaxTree tree)
     {
         if (
@@ -215,18 +218,17 @@ internal sealed class SourceSet(ScanRoot root, ScanBudget budget)
 
     private static SourcePosition At(string path, LinePosition position) => new(path, position.Line + 1, position.Character + 1);
 
-    /// <summary>What the build writes into generated sources for items of the project file. Values that are no names are left out.</summary>
+    /// <summary>
+    /// Generates the code that the build emits for <c>Using</c> and <c>InternalsVisibleTo</c> items. Invalid names are skipped.
+    /// </summary>
     private static string ItemsOf(ProjectFile project)
     {
         var text = new StringBuilder();
         foreach (var u in project.Usings.Distinct().Where(u => IsName(u.Name) && (u.Alias is null || IsName(u.Alias))))
         {
-            text.Append("global using ")
-                .Append(u.IsStatic ? "static " : "")
-                .Append(u.Alias is null ? "" : u.Alias + " = ")
-                .Append("global::")
-                .Append(u.Name)
-                .Append(";\n");
+            var modifier = u.IsStatic ? "static " : "";
+            var aliasPrefix = u.Alias is null ? "" : u.Alias + " = ";
+            text.Append("global using ").Append(modifier).Append(aliasPrefix).Append("global::").Append(u.Name).Append(";\n");
         }
 
         foreach (var friend in project.Friends.Where(IsName))
@@ -240,8 +242,9 @@ internal sealed class SourceSet(ScanRoot root, ScanBudget budget)
     private static bool IsName(string text) =>
         text.All(c => char.IsLetterOrDigit(c) || c is '.' or '_' or '-' or '<' or '>' or ',' or ' ');
 
-    /// <param name="Tree">Null for what is not read, or could not be.</param>
-    /// <param name="IsGenerated">True for what is compiled, so that partial types are whole, but is no place for facts.</param>
-    /// <param name="Gap">What could not be read.</param>
+    /// <summary>Represents the result of parsing one source file.</summary>
+    /// <param name="Tree">The syntax tree, or null if the file was skipped or could not be read.</param>
+    /// <param name="IsGenerated">Whether the file is compiled only to complete partial types, and is not analyzed.</param>
+    /// <param name="Gap">The problem that occurred while reading the file, or null.</param>
     private sealed record ParsedSource(SyntaxTree? Tree, bool IsGenerated, Gap? Gap);
 }

@@ -6,7 +6,7 @@ public interface IMonitoredProcess
     /// <summary>Returns the CPU time that all threads have used so far, and the resident memory now.</summary>
     ResourceUse Measure();
 
-    /// <summary>Writes the message and ends the process with an exit code of failure.</summary>
+    /// <summary>Writes the message and ends the process with a nonzero exit code.</summary>
     void Terminate(string message);
 }
 

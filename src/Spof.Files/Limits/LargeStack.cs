@@ -1,8 +1,8 @@
 namespace Spof.Files;
 
 /// <summary>
-/// Runs work on a thread whose stack is larger than the base memory limit of a scan. A process cannot recover from a stack overflow, and
-/// the depth of the compiler's recursion depends on the input. The system only reserves the addresses. Stack that is used counts as memory.
+/// Runs work on a thread whose stack is larger than the base memory limit of a scan. The compiler's recursion depth depends on
+/// the input, and a stack overflow cannot be caught. The stack is only reserved; just the used part counts as memory.
 /// </summary>
 internal static class LargeStack
 {

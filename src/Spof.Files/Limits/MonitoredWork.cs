@@ -2,10 +2,13 @@ using Spof.Model;
 
 namespace Spof.Files;
 
-/// <summary>Work in progress on one thread, with what its current unit has used. Only the <see cref="ResourceMonitor"/> sets the properties.</summary>
+/// <summary>
+/// Tracks the resource usage of the unit of work that one thread is processing. Only <see cref="ResourceMonitor"/> sets the
+/// properties.
+/// </summary>
 internal sealed class MonitoredWork(ResourceMonitor monitor, bool canStop) : IDisposable
 {
-    // It has no timer and no wait handle to release, and the token is still read after the work ends.
+    // Not disposed: it has no timer or wait handle, and the token is still read after the work ends.
 #pragma warning disable CA2213
     private readonly CancellationTokenSource _stop = new();
 #pragma warning restore CA2213
@@ -14,7 +17,7 @@ internal sealed class MonitoredWork(ResourceMonitor monitor, bool canStop) : IDi
     /// <summary>True if the scan can continue without the current unit.</summary>
     public bool CanStop => canStop;
 
-    /// <summary>The work, as it follows the word "while".</summary>
+    /// <summary>A description of the work that follows "while" in messages, such as "linking".</summary>
     public string Phase { get; set; } = "";
 
     /// <summary>The file that defines the current unit; null for none.</summary>
@@ -26,20 +29,20 @@ internal sealed class MonitoredWork(ResourceMonitor monitor, bool canStop) : IDi
     /// <summary>The memory of the process when the unit began, in bytes.</summary>
     public double MemoryAtStart { get; set; }
 
-    /// <summary>The name of the limit for which the current unit must stop; null if it can continue.</summary>
+    /// <summary>The name of the limit that the current unit exceeded, or null if the unit can continue.</summary>
     public string? ExceededLimit
     {
         get => _exceededLimit;
         set => _exceededLimit = value;
     }
 
-    /// <summary>Canceled when the first unit must stop.</summary>
+    /// <summary>A token that is canceled the first time that a unit exceeds a limit.</summary>
     public CancellationToken StopToken => _stop.Token;
 
     /// <inheritdoc cref="ResourceMonitor.BeginUnit"/>
     public void BeginUnit(string phase, SourcePosition? at) => monitor.BeginUnit(this, phase, at);
 
-    /// <summary>Asks the current unit to stop.</summary>
+    /// <summary>Requests that the current unit stop because it exceeded the named limit.</summary>
     public void Stop(string limit)
     {
         ExceededLimit = limit;

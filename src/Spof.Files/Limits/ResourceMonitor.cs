@@ -4,14 +4,14 @@ using Spof.Model;
 namespace Spof.Files;
 
 /// <summary>
-/// Measures the process while a scan has work in progress. A unit is asked to stop when it has used more than the scan has left. The
-/// process ends when the scan exceeds a limit.
+/// Samples the CPU time and memory of the process during a scan. Stops a unit of work that has used more than the scan has
+/// left, and terminates the process if the whole scan exceeds a limit.
 /// </summary>
 /// <param name="process">The process; null to measure nothing.</param>
 /// <param name="getLimits">Returns the current limits.</param>
 internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceUse> getLimits)
 {
-    /// <summary>The name of the limit on CPU time in messages.</summary>
+    /// <summary>The name of the CPU time limit in messages.</summary>
     public const string CpuTime = "CPU time";
 
     private const string Memory = "memory";
@@ -26,8 +26,8 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
     private bool _isSampling;
 
     /// <summary>Monitors work until the result is disposed.</summary>
-    /// <param name="phase">The work, as it follows the word "while".</param>
-    /// <param name="at">The file that is worked on; null for none.</param>
+    /// <param name="phase">A description of the work that follows "while" in messages.</param>
+    /// <param name="at">The file that is being processed, or null.</param>
     /// <param name="canStop">True if the scan can continue without the current unit of this work.</param>
     public MonitoredWork Start(string phase, SourcePosition? at, bool canStop)
     {
@@ -37,7 +37,7 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
             {
                 (_isSampling, _last) = (true, process.Measure());
 
-                // Not a timer: the threads of the pool can all be busy.
+                // A timer would not fire while all thread pool threads are busy.
                 new Thread(() => SampleWhileRunning(process)) { IsBackground = true, Name = "scan budget" }.Start();
             }
 
@@ -48,7 +48,7 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
         }
     }
 
-    /// <summary>Names the next unit of some work, and counts its use from zero.</summary>
+    /// <summary>Starts the next unit of the work and resets its resource counters.</summary>
     public void BeginUnit(MonitoredWork work, string phase, SourcePosition? at)
     {
         lock (_lock)
@@ -58,7 +58,7 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
         }
     }
 
-    /// <summary>Stops monitoring some work.</summary>
+    /// <summary>Stops monitoring the work.</summary>
     public void End(MonitoredWork work)
     {
         lock (_lock)
@@ -92,7 +92,7 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
         }
     }
 
-    /// <summary>Returns the message that ends the process; null if the scan is within its limits.</summary>
+    /// <summary>Stops units that exceed their share. Returns an error message if the scan exceeds a limit, or null.</summary>
     private string? Check(ResourceUse now)
     {
         var (limits, elapsed) = (getLimits(), now.CpuSeconds - _last.CpuSeconds);
@@ -130,7 +130,7 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
 
     private string DescribeFailure(FormattableString limit)
     {
-        // The most expensive unit, or else the innermost phase.
+        // Name the most expensive unit, or else the innermost phase.
         var work = _running.OrderBy(work => work.CpuSeconds).Last();
         var place = work.At is null or { Path: "." } ? "" : $" ({work.At.Path})";
         return $"The scan exceeded its limit of {limit.ToString(CultureInfo.InvariantCulture)} while {work.Phase}{place}. Nothing was written. {ScanBudget.Advice}";

@@ -4,11 +4,11 @@ using Spof.Model;
 namespace Spof.Files;
 
 /// <summary>
-/// The steps, CPU time and memory that one scan may use. Each limit grows with the size of the files that are read. Create one instance
-/// for each scan.
+/// Limits the evaluation steps, CPU time and memory of one scan. Each limit grows with the size of the files that are read.
+/// Create one instance for each scan.
 /// </summary>
 /// <remarks>
-/// Steps are counted, so the same files stop at the same place on every machine. CPU time and memory are measured. They limit the work
+/// Steps are counted, so the step limit is deterministic across machines. CPU time and memory are measured, and limit work
 /// that cannot count steps, such as that of the C# compiler.
 /// </remarks>
 public sealed class ScanBudget
@@ -33,8 +33,9 @@ public sealed class ScanBudget
     private readonly ConcurrentDictionary<string, bool> _inputs = new(StringComparer.Ordinal);
     private long _inputBytes;
 
-    /// <param name="factor">Multiplies every limit. Positive infinity removes the limits.</param>
-    /// <param name="process">The process to measure. Null limits the steps only, which suits a process that does other work too.</param>
+    /// <summary>Initializes the limits for one scan.</summary>
+    /// <param name="factor">The multiplier for every limit. Positive infinity removes the limits.</param>
+    /// <param name="process">The process to measure, or null to limit only steps in a process that also does other work.</param>
     /// <exception cref="ArgumentOutOfRangeException">The factor is not positive.</exception>
     public ScanBudget(double factor = 1, IMonitoredProcess? process = null)
     {
@@ -44,18 +45,18 @@ public sealed class ScanBudget
         StepsLeft = factor * BaseSteps;
     }
 
-    /// <summary>The steps that the evaluators of manifests have left. They run on one thread.</summary>
+    /// <summary>The remaining steps for the manifest evaluators, which all run on one thread.</summary>
     internal double StepsLeft { get; set; }
 
-    /// <summary>The deepest syntax tree of C# that is analyzed, in nodes. The time to analyze a tree grows with the square of its depth.</summary>
+    /// <summary>The maximum depth of an analyzed C# syntax tree, in nodes. Analysis time is quadratic in the depth.</summary>
     internal double MaxSyntaxDepth => _factor * BaseSyntaxDepth;
 
-    /// <summary>How many times larger than its file a fragment may be when it is unpacked.</summary>
+    /// <summary>The maximum ratio of the decompressed size of a fragment to its file size.</summary>
     internal double MaxUnpackRatio => _factor * BaseUnpackRatio;
 
     /// <summary>Creates the gap for a unit of input that a limit stopped.</summary>
     /// <param name="at">The file that defines the unit.</param>
-    /// <param name="limit">The limit, as it follows the words "the limit on".</param>
+    /// <param name="limit">The name of the limit, which follows "limit on" in the message.</param>
     internal static Gap CreateGap(SourcePosition at, string limit) =>
         new(at, $"Not fully analyzed: it exceeds the scan's limit on {limit}. {Advice}", GapKind.Error) { IsOverLimit = true };
 
@@ -65,17 +66,19 @@ public sealed class ScanBudget
     internal void AddInput(string realPath, long bytes) =>
         Interlocked.Add(ref _inputBytes, _inputs.TryAdd(realPath, true) ? bytes : 0);
 
-    /// <summary>Raises the limit on steps for a manifest. Source files add no steps, because other threads read them in no fixed order.</summary>
+    /// <summary>Raises the step limit for a manifest. Source files add no steps, because they are read in parallel.</summary>
     internal void AddSteps(long manifestBytes) => StepsLeft += _factor * StepsPerByte * manifestBytes;
 
-    /// <summary>Returns the steps for the call graph of one program. Programs are analyzed in parallel, so each has a fixed share.</summary>
-    /// <param name="sourceLength">The characters of source code that the program runs.</param>
+    /// <summary>Returns the step limit for one program's call graph. It is fixed, as programs are analyzed in parallel.</summary>
+    /// <param name="sourceLength">The total length of the program's source code, in characters.</param>
     /// <param name="programs">The number of programs in the scan.</param>
     internal long GetCallGraphSteps(long sourceLength, int programs) =>
         (long)(_factor * ((BaseCallGraphSteps / programs) + (CallGraphStepsPerCharacter * sourceLength)));
 
-    /// <summary>Counts the CPU time and memory of the process until the result is disposed. The process ends if they exceed the limits.</summary>
-    /// <param name="phase">The work, as it follows the word "while".</param>
+    /// <summary>
+    /// Monitors CPU time and memory until the result is disposed. Terminates the process if they exceed a limit.
+    /// </summary>
+    /// <param name="phase">A description of the work that follows "while" in messages.</param>
     internal MonitoredWork Monitor(string phase) => _monitor.Start(phase, null, canStop: false);
 
     /// <summary>Runs monitored work on a <see cref="LargeStack"/> and waits for it.</summary>
@@ -102,12 +105,12 @@ public sealed class ScanBudget
     }
 
     /// <summary>
-    /// Runs the work for one unit on a <see cref="LargeStack"/>. If it uses more than its share, its token is canceled and this method
-    /// returns without waiting, because the compiler can ignore a token. Such work stays monitored until it ends.
+    /// Runs one unit of work on a <see cref="LargeStack"/>. If it exceeds its share, its token is canceled and this method
+    /// returns without waiting, because the compiler can ignore the token. The work stays monitored until it ends.
     /// </summary>
     /// <param name="at">The file that defines the unit.</param>
-    /// <param name="phase">The work, as it follows the word "while".</param>
-    /// <param name="work">The work. Its exceptions pass through.</param>
+    /// <param name="phase">A description of the work that follows "while" in messages.</param>
+    /// <param name="work">The work. Its exceptions propagate to the caller.</param>
     /// <param name="cancellationToken">Cancels the scan.</param>
     /// <returns>The gap if a limit stopped the work; otherwise, null.</returns>
     internal Gap? RunUnit(SourcePosition at, string phase, Action<CancellationToken> work, CancellationToken cancellationToken)

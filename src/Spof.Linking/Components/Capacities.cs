@@ -1,17 +1,18 @@
 namespace Spof.Linking;
 
-/// <summary>Works out what an instance carries and can take from what it requests and from what its autoscaler keeps it at.</summary>
+/// <summary>Calculates the load and capacity of an instance from its resource requests and its autoscaler target.</summary>
 internal static class Capacities
 {
-    /// <summary>What all containers of one instance request and are held to; a sum in which one is missing is not known.</summary>
+    /// <summary>
+    /// Sums the requests and limits of an instance's containers. A sum is null if any container omits the value.
+    /// </summary>
     public static InstanceResources? ResourcesOf(WorkloadDeclaration workload) => Sum(Running(workload));
 
     /// <summary>
-    /// An autoscaler adds instances until the average CPU is at its target: a share of the request, or an amount. So much each instance
-    /// carries at peak. Its host keeps the request for it, so it takes that for sure; it is throttled at the limit, and without one
-    /// takes what its host has to spare.
+    /// Calculates the CPU load and capacity of an instance. The peak load is the autoscaler's target, either a fraction of the
+    /// request or an absolute amount. The request is the guaranteed capacity, and the limit, if any, is the maximum.
     /// </summary>
-    /// <returns>Nothing without an autoscaler; else either the capacity, or why it is not known.</returns>
+    /// <returns>Either the capacity or the reason that it is unknown. Both are null if there is no autoscaler.</returns>
     public static (Capacity? Capacity, Unknown? Unknown) CapacityOfWorkload(WorkloadDeclaration workload)
     {
         if (workload.Scaling is not { } scaling)
@@ -23,14 +24,18 @@ internal static class Capacities
         [
             .. Running(workload).Where(c => scaling.Container is null || c.Name == scaling.Container),
         ];
-        var without = measured.FirstOrDefault(c => c.Resources?.CpuRequest is null);
-        var reason = scaling.UnknownReason
-            ?? (
-                measured.Length == 0 ? $"the autoscaler measures container '{scaling.Container}', which does not exist"
-                : without is not null
-                    ? $"container '{without.Name}' has no CPU request, so the autoscaler cannot calculate its utilization"
-                : null
-            );
+        var withoutCpuRequest = measured.FirstOrDefault(c => c.Resources?.CpuRequest is null);
+        var reason = scaling.UnknownReason;
+        if (measured.Length == 0)
+        {
+            reason ??= $"the autoscaler measures container '{scaling.Container}', which does not exist";
+        }
+        else if (withoutCpuRequest is not null)
+        {
+            reason ??=
+                $"container '{withoutCpuRequest.Name}' has no CPU request, so the autoscaler cannot calculate its utilization";
+        }
+
         if (reason is not null)
         {
             return (null, new Unknown(Unknown.Load, reason, scaling.At.At));

@@ -1,9 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>Joins separate workloads that are members of one cluster (three services that are one etcd) under one component.</summary>
+/// <summary>Groups workloads that form one cluster, such as three etcd services, under a single component.</summary>
 internal static class Clusters
 {
-    /// <summary>Adds a component for each cluster of several workloads; returns the cluster's id by member.</summary>
+    /// <summary>Adds a component for each cluster of several workloads and returns the cluster IDs by member ID.</summary>
     public static IReadOnlyDictionary<string, string> Join(TargetGraph graph, HostResolver hosts)
     {
         var clusterByMember = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -44,7 +44,7 @@ internal static class Clusters
         return clusterByMember;
     }
 
-    /// <summary>What the names of the members begin with, and where that is one of them or nothing, what it is.</summary>
+    /// <summary>Returns the common prefix of the member names, or "cluster of X" if that is empty or a member's name.</summary>
     private static string NameOf(string[] members)
     {
         var length = members[0].TakeWhile((c, i) => members.All(m => i < m.Length && m[i] == c)).Count();
@@ -52,7 +52,7 @@ internal static class Clusters
         return common.Length == 0 || members.Contains(common) ? $"cluster of {members[0]}" : common;
     }
 
-    /// <summary>The id, numbered where another cluster has the same name: an etcd and a PostgreSQL called alike, or alike in two namespaces.</summary>
+    /// <summary>Appends a number if the ID is taken, for example by a cluster with the same name in another namespace.</summary>
     private static string FreeId(TargetGraph graph, string id)
     {
         var free = id;
@@ -98,7 +98,7 @@ internal static class Clusters
         );
     }
 
-    /// <summary>A cluster whose failover is decided elsewhere (Patroni by its etcd) cannot take writes without it; reads go on.</summary>
+    /// <summary>Adds a write-only dependency on each failover coordinator, such as the etcd of a Patroni cluster.</summary>
     private static void AddCoordinators(TargetGraph graph, HostResolver hosts, Dictionary<string, string> clusterByMember)
     {
         var done = new HashSet<string>(StringComparer.Ordinal);

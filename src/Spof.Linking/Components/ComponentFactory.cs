@@ -1,11 +1,12 @@
 namespace Spof.Linking;
 
-/// <summary>Turns a declared workload into a component.</summary>
+/// <summary>Creates graph components for workloads, projects, external hosts and virtual groups.</summary>
 internal static class ComponentFactory
 {
-    /// <param name="id">Id of the component; the workload's own id becomes an alias when it differs.</param>
-    /// <param name="workload">The declaration.</param>
-    /// <param name="projects">Projects whose code runs in it.</param>
+    /// <summary>Creates the component for a declared workload.</summary>
+    /// <param name="id">The component ID. If it differs from the workload ID, the workload ID becomes an alias.</param>
+    /// <param name="workload">The workload declaration.</param>
+    /// <param name="projects">The projects whose code runs in the workload.</param>
     public static Component Create(string id, WorkloadDeclaration workload, ImmutableArray<CodeProject> projects)
     {
         var (kind, technology) = KindOf(workload, projects.Length > 0);
@@ -22,10 +23,24 @@ internal static class ComponentFactory
         }
 
         var (capacity, noCapacity) = Capacities.CapacityOfWorkload(workload);
+        if (noCapacity is not null)
+        {
+            unknowns = unknowns.Add(noCapacity);
+        }
+
+        ImmutableArray<string> aliases = id == workload.Id ? [] : [workload.Id];
+        ImmutableArray<Evidence> declarationEvidence = workload.InstancesAt == workload.At ? [] : [workload.At];
+        var drainBlockedBy =
+            workload.DisruptionBudget is { } budget && budget.LetsNoneGo(budget.Covered ?? workload.Instances) ? budget.At : null;
+
+        // Adding a second container to a database does not create a standby, so that fix is not offered.
+        var instanceFix = workload.Kind is null && kind.IsStore() ? null : workload.InstanceFix;
+        bool? hasPersistentVolume =
+            workload.Containers.IsEmpty || workload.Cloud is not null ? null : workload.Volumes.Any(v => v.MayKeepData);
         return new Component
         {
             Id = id,
-            Aliases = id == workload.Id ? [] : [workload.Id],
+            Aliases = aliases,
             Name = workload.Name,
             Kind = kind,
             Technology = technology,
@@ -34,39 +49,29 @@ internal static class ComponentFactory
             RequiredToWrite = RequiredToWrite(workload.Instances, replication.SynchronousStandbys),
             Replication = replication.Style,
             Failover = replication.Failover,
-            // A job that runs once and ends is not missed when its instance goes.
+            // A job runs once and exits, so losing its instance is not a failure.
             CanFail = workload.Role != WorkloadRole.Job,
             Placements = Placements.PlacementsOfWorkload(workload),
             Resources = Capacities.ResourcesOf(workload),
             Capacity = capacity,
             Update = workload.Update,
             UpdateAt = workload.UpdateAt,
-            DrainBlockedBy =
-                workload.DisruptionBudget is { } budget && budget.LetsNoneGo(budget.Covered ?? workload.Instances)
-                    ? budget.At
-                    : null,
-            // A second container of a database is no standby.
-            InstanceFix = workload.Kind is null && kind.IsStore() ? null : workload.InstanceFix,
+            DrainBlockedBy = drainBlockedBy,
+            InstanceFix = instanceFix,
             Cloud = workload.Cloud,
             Checks = workload.Checks,
             Repair = workload.Repair,
             Relocation = workload.Relocation,
-            HasLastingVolume =
-                workload.Containers.IsEmpty || workload.Cloud is not null ? null : workload.Volumes.Any(v => v.MayKeepData),
+            HasLastingVolume = hasPersistentVolume,
             SharedParts = [.. SharedParts(workload)],
             RequiredObjects = workload.RequiredObjects.IsEmpty ? null : workload.RequiredObjects,
             Projects = [.. projects.Select(p => p.Id)],
-            Evidence =
-            [
-                workload.InstancesAt,
-                .. workload.InstancesAt == workload.At ? ImmutableArray<Evidence>.Empty : [workload.At],
-                .. replication.Evidence,
-            ],
-            Unknowns = noCapacity is null ? unknowns : unknowns.Add(noCapacity),
+            Evidence = [workload.InstancesAt, .. declarationEvidence, .. replication.Evidence],
+            Unknowns = unknowns,
         };
     }
 
-    /// <summary>What its instances take from one place, each once, images first.</summary>
+    /// <summary>Returns the distinct images and configuration objects that all instances share, images first.</summary>
     private static IEnumerable<SharedPart> SharedParts(WorkloadDeclaration workload) =>
         workload
             .Containers.Where(c => c is { IsInit: false, Image: not null, ImageAt: not null })
@@ -74,7 +79,7 @@ internal static class ComponentFactory
             .Concat(workload.Configuration)
             .DistinctBy(p => p.Id);
 
-    /// <summary>One instance of a component that callers name by itself.</summary>
+    /// <summary>Creates a component for a single instance of a workload that callers address directly.</summary>
     public static Component PodOf(Component workload, string id, string name) =>
         workload with
         {
@@ -97,47 +102,61 @@ internal static class ComponentFactory
             Unknowns = [],
         };
 
-    /// <summary>The component once a client library has told what it is.</summary>
+    /// <summary>Returns a copy of the component with the kind and technology that a client library identified.</summary>
     public static Component As(Component component, ComponentKind kind, string technology)
     {
         var known = component with { Kind = kind, Technology = technology };
-        return !kind.IsStore() || component.Replication != ReplicationStyle.None ? known
-            : component.Instances.Max == 1 ? known with { Failover = Failover.None }
-            : known with
-            {
-                Replication = ReplicationStyle.Unknown,
-                Failover = Failover.Unknown,
-                Unknowns = known.Unknowns.Add(NoReplication(component.Instances, component.Evidence[0].At)),
-            };
+        if (!kind.IsStore() || component.Replication != ReplicationStyle.None)
+        {
+            return known;
+        }
+
+        if (component.Instances.Max == 1)
+        {
+            return known with { Failover = Failover.None };
+        }
+
+        return known with
+        {
+            Replication = ReplicationStyle.Unknown,
+            Failover = Failover.Unknown,
+            Unknowns = known.Unknowns.Add(NoReplication(component.Instances, component.Evidence[0].At)),
+        };
     }
 
-    /// <summary>An outside host: a third party, a managed service of a cloud, a machine that no manifest describes.</summary>
-    /// <param name="address">The host.</param>
-    /// <param name="kind">What it is.</param>
-    /// <param name="technology">Technology or category in words.</param>
-    /// <param name="unknownBecause">Why its redundancy is not known; null for a third party, which counts as one.</param>
-    /// <param name="at">Where it is named.</param>
+    /// <summary>Creates a component for a third party, a managed cloud service or a machine that no manifest declares.</summary>
+    /// <param name="address">The address of the host.</param>
+    /// <param name="kind">The kind of the component.</param>
+    /// <param name="technology">The display name of the technology or category.</param>
+    /// <param name="unknownBecause">
+    /// The reason that redundancy is unknown, or null for a third party, which counts as one.
+    /// </param>
+    /// <param name="at">The evidence that mentions the host.</param>
     public static Component External(
         EndpointAddress address,
         ComponentKind kind,
         string? technology,
         string? unknownBecause,
         Evidence at
-    ) =>
-        new()
+    )
+    {
+        var instances = unknownBecause is null ? Count.Exactly(1) : Count.Unknown(unknownBecause);
+        var replication = kind.IsStore() ? ReplicationStyle.Unknown : ReplicationStyle.None;
+        return new()
         {
             Id = "host:" + address.Host,
             Name = address.Host,
             Kind = kind,
             Technology = technology,
-            Instances = unknownBecause is null ? Count.Exactly(1) : Count.Unknown(unknownBecause),
+            Instances = instances,
             Required = Count.Exactly(1),
-            Replication = kind.IsStore() ? ReplicationStyle.Unknown : ReplicationStyle.None,
+            Replication = replication,
             Evidence = [at],
             Unknowns = unknownBecause is null ? [] : [new Unknown("redundancy", unknownBecause, at.At)],
         };
+    }
 
-    /// <summary>A deployable project where no manifest deploys it.</summary>
+    /// <summary>Creates a component for a deployable project that no manifest deploys.</summary>
     public static Component OfProject(CodeProject project) =>
         new()
         {
@@ -152,7 +171,7 @@ internal static class ComponentFactory
             Unknowns = [new Unknown("instances", "no manifest deploys the project", new SourcePosition(project.Path, 1))],
         };
 
-    /// <summary>Joins what must hold together, and cannot be lost by itself: a route, a cluster of separate members, a shared name.</summary>
+    /// <summary>Creates a component that only groups others and cannot fail, such as a route, cluster or shared name.</summary>
     public static Component Virtual(
         string id,
         string name,
@@ -187,7 +206,7 @@ internal static class ComponentFactory
             return (workload.Role == WorkloadRole.Service ? ComponentKind.Workload : ComponentKind.Scheduler, ".NET");
         }
 
-        // A sidecar does not make the workload: the first container whose image says something decides.
+        // The first recognized container determines the kind, so that sidecars are ignored.
         foreach (var container in workload.Containers.Where(c => !c.IsInit))
         {
             if (container.Image is { } image && container.Build is null && OfContainer(image, container) is { } byImage)
@@ -215,7 +234,7 @@ internal static class ComponentFactory
         return OfBuilt(workload) ?? (ComponentKind.Workload, null);
     }
 
-    /// <summary>The command decides between kinds; where both name the same kind, the image names the product more exactly.</summary>
+    /// <summary>Classifies by command first. If command and image agree on the kind, the image's product name is used.</summary>
     private static (ComponentKind Kind, string Technology)? OfContainer(string image, ContainerDeclaration container)
     {
         var byImage = ProductImages.ProductFromImage(image);
@@ -223,7 +242,7 @@ internal static class ComponentFactory
         return byCommand is null || byCommand?.Kind == byImage?.Kind ? byImage : byCommand;
     }
 
-    /// <summary>An image built here is the owner's own program, unless it and the workload both carry a product's name.</summary>
+    /// <summary>Classifies a locally built image as a known product only if both it and the workload have that name.</summary>
     private static (ComponentKind Kind, string? Technology)? OfBuilt(WorkloadDeclaration workload) =>
         workload.Containers is [{ Build: { EntryAssembly: null, ProjectFiles.IsEmpty: true }, Image: { } image }]
         && ProductImages.ProductFromName(workload.Name) is { } byName
@@ -253,11 +272,14 @@ internal static class ComponentFactory
             : new() { Style = ReplicationStyle.Unknown };
     }
 
-    /// <summary>The primary and the standbys that a write waits for.</summary>
+    /// <summary>Returns the number of instances that a write needs (primary plus synchronous standbys), or null.</summary>
     private static Count? RequiredToWrite(Count instances, int standbys) =>
         standbys > 0 && instances.Min is > 1 and { } n ? Count.Exactly(Math.Min(n, standbys + 1)) : null;
 
-    /// <summary>How many of so many members must be up. Stateless and replicated: 1 (a listed assumption). Quorum: ⌊n/2⌋+1. Sharded or independent: all of them.</summary>
+    /// <summary>
+    /// Returns the number of members that must be up: a majority for a quorum, all for sharded or independent members, and
+    /// otherwise one, which is reported as an assumption.
+    /// </summary>
     public static int Needed(int members, ReplicationStyle style) =>
         style switch
         {
@@ -266,8 +288,15 @@ internal static class ComponentFactory
             _ => 1,
         };
 
-    private static Count RequiredOf(Count instances, ReplicationStyle style) =>
-        instances.Min is { } n ? Count.Exactly(Needed(n, style))
-        : style is ReplicationStyle.Quorum or ReplicationStyle.Sharded ? Count.Unknown("the number of members is unknown")
-        : Count.Exactly(1);
+    private static Count RequiredOf(Count instances, ReplicationStyle style)
+    {
+        if (instances.Min is { } minimum)
+        {
+            return Count.Exactly(Needed(minimum, style));
+        }
+
+        return style is ReplicationStyle.Quorum or ReplicationStyle.Sharded
+            ? Count.Unknown("the number of members is unknown")
+            : Count.Exactly(1);
+    }
 }

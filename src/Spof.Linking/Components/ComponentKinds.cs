@@ -2,25 +2,27 @@ using Spof.Libraries;
 
 namespace Spof.Linking;
 
-/// <summary>Knows what a component is from its command, its client library or its port; <see cref="ProductImages"/> knows images.</summary>
+/// <summary>Classifies a component by command, client library or port. See <see cref="ProductImages"/> for images.</summary>
 internal static class ComponentKinds
 {
-    /// <summary>True for what logs, traces and metrics are sent to: its loss stops no sender.</summary>
+    /// <summary>Returns true for a receiver of logs, traces or metrics, whose failure does not affect the senders.</summary>
     public static bool TakesTelemetry(Component component) =>
         component.Kind == ComponentKind.Workload && TakesTelemetry(component.Technology);
 
-    /// <summary>True for what a cloud has around its programs and stores: networks, nodes, disks, and gateways as such.</summary>
+    /// <summary>
+    /// Returns true for cloud infrastructure other than programs and stores: networks, nodes, disks and gateways.
+    /// </summary>
     public static bool IsInfrastructure(Component component) =>
         component
             is { Cloud: not null, Kind: ComponentKind.Node or ComponentKind.Network or ComponentKind.Volume }
                 or { Cloud.IsManaged: true, Kind: not ComponentKind.Workload }
         && !component.Kind.IsStore();
 
-    /// <summary>True for tools of those who run the system; its users do not miss them.</summary>
+    /// <summary>Returns true for a tool that only operators use, whose failure does not affect users.</summary>
     public static bool IsForOperators(Component component) =>
         component.Kind == ComponentKind.Workload && IsForOperators(component.Technology);
 
-    /// <summary>The same by the technology of a workload.</summary>
+    /// <summary>Returns true if the technology is that of a tool that only operators use.</summary>
     public static bool IsForOperators(string? technology) =>
         TakesTelemetry(technology)
         || technology
@@ -30,8 +32,8 @@ internal static class ComponentKinds
                 or ProductImages.TestMailServer;
 
     /// <summary>
-    /// Kind and technology of the server that a command line starts; null for scripts, flags and everything else. An image that holds
-    /// several servers (that of Patroni: PostgreSQL, etcd and HAProxy) is told apart by its command alone.
+    /// Returns the kind and technology of the server that a command line starts, or null if it is not a known server. Only the
+    /// command distinguishes the servers in a multi-server image such as Patroni's (PostgreSQL, etcd and HAProxy).
     /// </summary>
     public static (ComponentKind Kind, string Technology)? OfCommand(ImmutableArray<string> arguments)
     {
@@ -52,15 +54,15 @@ internal static class ComponentKinds
         return null;
     }
 
-    /// <summary>Kind and product of what a client library talks to; null for protocols that anything may answer.</summary>
+    /// <summary>Returns the kind and product of the server for a client library, or null for a generic protocol.</summary>
     public static (ComponentKind Kind, string Technology)? OfClient(string technology) =>
         Server.Named(technology) is { Product: { } product } server ? (KindOf(server.Kind), product) : null;
 
-    /// <summary>True for clients that ask the first member they reach for all others, so that one address leads to the cluster.</summary>
+    /// <summary>Returns true for clients that discover all cluster members from the first address that they reach.</summary>
     public static bool FindsOtherMembers(string? technology) =>
         technology is not null && Server.Named(technology)?.FindsOtherMembers == true;
 
-    /// <summary>What a caller takes the other end for: a store, or a service; null where nothing says what it speaks.</summary>
+    /// <summary>Returns the kind of component that a client expects to call, or null if its technology is unknown.</summary>
     public static ComponentKind? Meant(string? technology) =>
         technology is null ? null : OfClient(technology)?.Kind ?? ComponentKind.Workload;
 

@@ -1,6 +1,6 @@
 namespace Spof.Linking;
 
-/// <summary>Collects the failure domains that manifests name, and nests zones in regions and hosts in zones where that is declared.</summary>
+/// <summary>Collects the failure domains from manifests, and nests hosts in zones and zones in regions as declared.</summary>
 internal static class DomainRegister
 {
     public static void AddPlacements(TargetGraph graph)

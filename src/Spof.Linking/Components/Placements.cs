@@ -1,6 +1,6 @@
 namespace Spof.Linking;
 
-/// <summary>Works out how instances lie over hosts, zones and regions from what is declared.</summary>
+/// <summary>Calculates how the instances of a workload are distributed over hosts, zones and regions.</summary>
 internal static class Placements
 {
     public static string DomainId(DomainKind kind, string name) => $"domain:{kind.ToString().ToLowerInvariant()}/{name}";
@@ -52,7 +52,7 @@ internal static class Placements
         var mostTogether = MostTogether(rule, names.Length, n);
         if (kind == DomainKind.Host && names.Length == 0)
         {
-            // A host lies in one zone: what a zone may hold bounds what a host may hold.
+            // A host is in one zone, so the limit per zone also applies per host.
             var zoneRule = HardRule(DomainKind.Zone, declared);
             var inZone = MostTogether(zoneRule, declared.Zones.Length, n);
             if (inZone < mostTogether)
@@ -65,7 +65,7 @@ internal static class Placements
 
         if (names.Length > 1 && mostTogether * names.Length == n)
         {
-            // Every domain must hold its full share, so it is known which one holds what.
+            // Every domain must hold the maximum, so the exact distribution is known.
             return new Placement
             {
                 Kind = kind,
@@ -77,18 +77,12 @@ internal static class Placements
             };
         }
 
-        // With d domains to choose from, some domain holds at least ⌈n/d⌉ instances (pigeonhole); with d unknown, at least one.
+        // By the pigeonhole principle, one of d domains holds at least ⌈n/d⌉ instances. If d is unknown, the bound is one.
         var least = names.Length > 1 ? (n + names.Length - 1) / names.Length : 1;
         var together =
             least == mostTogether
                 ? Count.Exactly(least)
-                : Count.Between(
-                    least,
-                    mostTogether,
-                    rule is null
-                        ? $"no placement rule prevents the instances from sharing one {kind.ToString().ToLowerInvariant()}"
-                        : $"the rule allows up to {mostTogether} instances in one {kind.ToString().ToLowerInvariant()}"
-                );
+                : Count.Between(least, mostTogether, DescribeColocation(kind, rule, mostTogether));
         return new Placement
         {
             Kind = kind,
@@ -97,13 +91,18 @@ internal static class Placements
         };
     }
 
-    /// <summary>The strictest rule that the scheduler must obey.</summary>
+    private static string DescribeColocation(DomainKind kind, SpreadDeclaration? rule, int maxInstances) =>
+        rule is null
+            ? $"no placement rule prevents the instances from sharing one {kind.ToString().ToLowerInvariant()}"
+            : $"the rule allows up to {maxInstances} instances in one {kind.ToString().ToLowerInvariant()}";
+
+    /// <summary>Returns the strictest spread rule that the scheduler must obey, or null if there is none.</summary>
     private static SpreadDeclaration? HardRule(DomainKind kind, PlacementDeclaration declared) =>
         declared.Spread.Where(s => s.Kind == kind && s.IsHard).OrderBy(s => s.MaxSkew ?? 0).FirstOrDefault();
 
     /// <summary>
-    /// Most instances that one domain may hold. Anti-affinity: 1. Spread with d domains and skew s:
-    /// min(n, ⌊(n+(d−1)·s)/d⌋), where d is the number of named domains or the declared minimum. No hard rule, or d unknown: n.
+    /// Returns the maximum number of instances in one domain. It is 1 for anti-affinity, and min(n, ⌊(n+(d−1)·s)/d⌋) for a spread
+    /// with skew s over d domains (the named domains or the declared minimum). It is n if there is no hard rule or d is unknown.
     /// </summary>
     private static int MostTogether(SpreadDeclaration? rule, int namedDomains, int n)
     {

@@ -1,9 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>Workloads that stand in for each other behind one name, proxy or cluster may lie on one host, as the instances of one workload may.</summary>
+/// <summary>Detects redundant workloads behind one name, proxy or cluster that may be scheduled on the same host.</summary>
 internal static class SharedHosts
 {
-    /// <summary>Gives such a name, route or cluster a placement of its own.</summary>
+    /// <summary>Adds a host placement to each name, route or cluster that the failure of a shared host could take down.</summary>
     public static void PlaceAlternatives(TargetGraph graph)
     {
         var alternatives = graph

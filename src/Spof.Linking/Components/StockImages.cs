@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 
 namespace Spof.Linking;
 
-/// <summary>Recognizes a store that certainly does not replicate: an unchanged image with no setting that could enable replication.</summary>
+/// <summary>Recognizes stores that cannot replicate because they run a stock image without replication settings.</summary>
 internal static class StockImages
 {
     private const string OfficialPrefix = "library/";
@@ -22,7 +22,9 @@ internal static class StockImages
         "rabbitmq"
     );
 
-    /// <summary>Parts of variable names and arguments that may configure replication, directly or through a file or script.</summary>
+    /// <summary>
+    /// Parts of variable names and arguments that may configure replication, directly or through a file or script.
+    /// </summary>
     private static readonly string[] ReplicationHints =
     [
         "repl",
@@ -40,7 +42,7 @@ internal static class StockImages
         "$",
     ];
 
-    /// <summary>Returns true if the workload runs a stock image of a store without any setting, file or script for replication.</summary>
+    /// <summary>Returns true if the workload runs a stock store image with no setting, file or script for replication.</summary>
     public static bool IsStandalone(WorkloadDeclaration workload)
     {
         // An init container or a sidecar can set up replication, but a metrics exporter cannot.
@@ -55,7 +57,9 @@ internal static class StockImages
     private static bool IsExporter(ContainerDeclaration container) =>
         container.Image is { } image && ImageName.Short(image).Contains("exporter", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Mirrors keep the official images below <c>library/</c>.</summary>
+    /// <summary>
+    /// Returns the repository of an image without the <c>library/</c> prefix that mirrors give official images.
+    /// </summary>
     private static string GetRepository(string image)
     {
         var repository = ImageName.Repository(image);

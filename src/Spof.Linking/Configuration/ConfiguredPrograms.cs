@@ -1,11 +1,15 @@
 namespace Spof.Linking;
 
-/// <summary>Programs as their configuration has them: code behind a setting that says otherwise asks for nothing, and of several keys for one address one counts.</summary>
+/// <summary>
+/// Applies configuration to programs: removes dependencies of code that a setting disables, and selects the effective key
+/// when several keys can supply an address.
+/// </summary>
 public static class ConfiguredPrograms
 {
-    /// <param name="program">The program, whose entries may need something only where a setting says so.</param>
+    /// <summary>Returns the program with its conditional entries and dependencies resolved for one configuration.</summary>
+    /// <param name="program">The program, whose dependencies may be conditional on settings.</param>
     /// <param name="closure">The program and the projects that it references.</param>
-    /// <param name="configuration">What it is configured with in one place.</param>
+    /// <param name="configuration">The effective configuration of one deployment.</param>
     internal static CodeProject Decide(
         CodeProject program,
         IEnumerable<CodeProject> closure,
@@ -23,14 +27,7 @@ public static class ConfiguredPrograms
                 .. program
                     .Entries.Where(e => e.When.IsEmpty || MayHold(e.When, configuration))
                     .Select(fallbacks.Apply)
-                    .Select(e =>
-                        e.Needs.All(n => n.When is null)
-                            ? e
-                            : e with
-                            {
-                                Needs = [.. e.Needs.Select(n => Decide(n, configuration))],
-                            }
-                    ),
+                    .Select(e => ResolveConditionalDependencies(e, configuration)),
             ],
             Messages =
             [
@@ -41,10 +38,18 @@ public static class ConfiguredPrograms
         };
     }
 
+    private static ProgramEntry ResolveConditionalDependencies(ProgramEntry entry, EffectiveConfiguration configuration) =>
+        entry.Needs.All(n => n.When is null)
+            ? entry
+            : entry with
+            {
+                Needs = [.. entry.Needs.Select(n => Decide(n, configuration))],
+            };
+
     /// <summary>Returns the programs of a system as the analyzed targets configure them, once for each workload.</summary>
     /// <returns>
-    /// Programs that include the dependencies of the projects that they reference. A project that no analyzed target runs has the
-    /// settings of its configuration files.
+    /// Programs that include the dependencies of the projects that they reference. A project that no analyzed target runs uses
+    /// the settings of its configuration files.
     /// </returns>
     public static ImmutableArray<CodeProject> GetAll(SystemModel system)
     {
@@ -56,9 +61,11 @@ public static class ConfiguredPrograms
         ];
     }
 
-    /// <summary>Applies the configuration files of each project, and includes the dependencies of the projects that it references.</summary>
+    /// <summary>
+    /// Applies each project's configuration files and adds the dependencies of the projects that it references.
+    /// </summary>
     /// <param name="projects">All projects of a system.</param>
-    /// <param name="environment">The environment whose files count; null for Production.</param>
+    /// <param name="environment">The environment whose files apply, or null for Production.</param>
     public static ImmutableArray<CodeProject> DecideByFiles(ImmutableArray<CodeProject> projects, string? environment)
     {
         var closure = new ProjectClosure(projects);
@@ -71,7 +78,7 @@ public static class ConfiguredPrograms
         ];
     }
 
-    /// <summary>Gives a program the dependencies of all its projects, each with the address that the configuration selects.</summary>
+    /// <summary>Adds the dependencies of all of a program's projects, each with the address that is configured for it.</summary>
     internal static CodeProject IncludeDependencies(
         CodeProject program,
         IEnumerable<CodeProject> closure,
@@ -122,7 +129,9 @@ public static class ConfiguredPrograms
         };
     }
 
-    /// <summary>Returns the first part of a condition that is false, or else the first that is unknown; null if all parts hold.</summary>
+    /// <summary>
+    /// Returns the first false part of a condition, else the first unknown part, or null if all parts are true.
+    /// </summary>
     private static (SettingCondition Part, bool? Holds)? FindObstacle(
         SettingCondition? condition,
         EffectiveConfiguration configuration
@@ -143,7 +152,10 @@ public static class ConfiguredPrograms
         return unknown;
     }
 
-    /// <summary>Null where the value is not known. An empty one is left for somebody else to fill: a key or a password stands in no file.</summary>
+    /// <summary>
+    /// Evaluates a condition on a setting. Returns null if the value is unknown or empty, because an empty value is usually a
+    /// placeholder for a secret that is supplied at deployment.
+    /// </summary>
     internal static bool? Holds(SettingCondition when, EffectiveConfiguration configuration)
     {
         if (when.Key == EffectiveConfiguration.EnvironmentKey)
@@ -162,15 +174,18 @@ public static class ConfiguredPrograms
             return null;
         }
 
-        // A value that is not kept is one all the same.
-        return setting.Plain is { } word ? when.Values.Contains(word.ToLowerInvariant(), StringComparer.Ordinal) == when.IsOneOf
-            : when.Values.All(v => v.Length == 0) ? !when.IsOneOf
-            : null;
+        if (setting.Plain is { } value)
+        {
+            return when.Values.Contains(value.ToLowerInvariant(), StringComparer.Ordinal) == when.IsOneOf;
+        }
+
+        // The value was not retained, but it is known to be nonempty.
+        return when.Values.All(v => v.Length == 0) ? !when.IsOneOf : null;
     }
 
     /// <summary>
-    /// Decides a condition on a key without a value. A switch is then off. A key that only has to be present, such as a connection
-    /// string, can still come from a secret store.
+    /// Evaluates a condition on a key that has no value. A feature switch is then off, but a key that only has to be present,
+    /// such as a connection string, can still come from a secret store.
     /// </summary>
     private static bool? HoldsWithoutValue(SettingCondition when, EffectiveConfiguration configuration)
     {

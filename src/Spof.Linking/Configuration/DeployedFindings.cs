@@ -2,11 +2,11 @@ using Spof.Text;
 
 namespace Spof.Linking;
 
-/// <summary>A program in one container of one target.</summary>
-/// <param name="Graph">The target.</param>
-/// <param name="Workload">What runs it.</param>
-/// <param name="Projects">The program and all that it references.</param>
-/// <param name="Configuration">What it sees there.</param>
+/// <summary>Represents a program that runs in one container of one deployment target.</summary>
+/// <param name="Graph">The graph of the target.</param>
+/// <param name="Workload">The workload that runs the program.</param>
+/// <param name="Projects">The program's project, followed by all projects that it references.</param>
+/// <param name="Configuration">The effective configuration in the container.</param>
 internal sealed record RunningProgram(
     TargetGraph Graph,
     WorkloadDeclaration Workload,
@@ -14,17 +14,20 @@ internal sealed record RunningProgram(
     EffectiveConfiguration Configuration
 );
 
-/// <summary>Has the code rules judge again, by what the judged deployments show: the text of each connection, the branch that is taken, the number of instances.</summary>
+/// <summary>
+/// Re-evaluates the findings of code rules with facts from the analyzed deployments: connection strings, active configuration
+/// branches and instance counts.
+/// </summary>
 internal static class DeployedFindings
 {
-    /// <summary>All findings of code rules; those about code that no judged target runs stay as they are.</summary>
+    /// <summary>Returns the refined findings. Findings in code that no analyzed target runs are unchanged.</summary>
     public static IEnumerable<CodeFinding> Judge(
         CodeModel code,
         IEnumerable<RunningProgram> running,
         IEnumerable<DeploymentTarget> targets
     )
     {
-        // What a developer's form sets says nothing of the production that it stands in for.
+        // Skip development targets that substitute for production, because their settings do not apply there.
         var judged = targets
             .Where(t => t is { Role: TargetRole.Judged, StandsInFor: null })
             .Select(t => t.Id)
@@ -96,23 +99,31 @@ internal static class DeployedFindings
         };
     }
 
-    /// <summary>True for a queue whose code names no type, where each broker that it can meet gives it copies.</summary>
-    private static bool IsReplicatedQueue(CodeFinding finding, IEnumerable<RunningProgram> runs) =>
-        finding.RuleId == "SPOF2015"
-        && !finding.Properties.ContainsKey("queueType")
-        && runs.SelectMany(run =>
+    /// <summary>Returns true for a queue without an explicit type if every RabbitMQ broker replicates it.</summary>
+    private static bool IsReplicatedQueue(CodeFinding finding, IEnumerable<RunningProgram> runs)
+    {
+        if (finding.RuleId != "SPOF2015" || finding.Properties.ContainsKey("queueType"))
+        {
+            return false;
+        }
+
+        var brokers = runs.SelectMany(run =>
                 run.Graph.Declaration.Workloads.Where(w =>
                     run.Graph.Find(w.Id)?.Technology == Spof.Libraries.Server.RabbitMq.Product
                 )
             )
-            .ToList()
-            is [_, ..] brokers
-        && brokers.TrueForAll(broker =>
-            broker
+            .ToList();
+        return brokers.Count > 0 && brokers.TrueForAll(IsReplicatedBy);
+
+        bool IsReplicatedBy(WorkloadDeclaration broker)
+        {
+            // A declaration for this queue takes precedence over the default for all queues.
+            var destination = broker
                 .Replication?.Destinations.Where(d => d.Name is null || d.Name == finding.Properties["destination"])
-                .MinBy(d => d.Name is null)
-                ?.Copies > 1
-        );
+                .MinBy(d => d.Name is null);
+            return destination?.Copies > 1;
+        }
+    }
 
     private static CodeFinding Unprobed(CodeFinding finding, IEnumerable<RunningProgram> runs) =>
         finding with
@@ -128,9 +139,10 @@ internal static class DeployedFindings
     private static (string RuleId, SourcePosition? At, string NodeId) PlaceOf(CodeFinding finding) =>
         (finding.RuleId, finding.Evidence.FirstOrDefault()?.At, finding.NodeId);
 
-    /// <param name="open">What the rule leaves open.</param>
-    /// <param name="said">What it says by the code alone; null for nothing.</param>
-    /// <param name="run">Where the code runs.</param>
+    /// <summary>Returns the finding that applies to one deployment of the code, or null if none does.</summary>
+    /// <param name="open">The finding whose result depends on the deployment.</param>
+    /// <param name="said">The finding that the rule reported from the code alone, or null.</param>
+    /// <param name="run">The deployed program.</param>
     /// <param name="leastInstances">The number of instances to assume when fewer are deployed.</param>
     private static CodeFinding? Decide(OpenFinding open, CodeFinding? said, RunningProgram run, int leastInstances = 0)
     {
@@ -146,7 +158,7 @@ internal static class DeployedFindings
             && IsNewTo(open.Finding, setting, run)
         )
         {
-            // Of a text that is not in the files nothing is known; what it overrides is said as the code alone has it.
+            // The connection string is not in the scanned files, so keep the result from the code alone.
             if (setting.ConnectionText is not { } text)
             {
                 return said;
@@ -161,23 +173,33 @@ internal static class DeployedFindings
             said = said with { Mitigation = FindMitigation(said, path, run) };
         }
 
-        return
-            open.WithSeveralInstances is { } consequence
-            && (open.Connection is null ? open.Finding : said) is { } finding
-            && run.Graph.Find(run.Workload.Id) is { } component
-            && PeersOf(component, run, finding) is var peers
-            && Math.Max(leastInstances, peers.Sum(c => (long)(c.Instances.Min ?? 0))) is > 1 and var instances
-            && !(path is not null && MayShare(path, peers, run))
-            ? finding with
-            {
-                IsReplicated = true,
-                Message = MessageText.ReplaceConsequence(
-                    finding.Message,
-                    $"'{component.Name}' runs {instances} replicas: {consequence}."
-                ),
-                Evidence = finding.Evidence.Add(component.Evidence[0]),
-            }
-            : said;
+        if (open.WithSeveralInstances is not { } consequence)
+        {
+            return said;
+        }
+
+        var finding = open.Connection is null ? open.Finding : said;
+        if (finding is null || run.Graph.Find(run.Workload.Id) is not { } component)
+        {
+            return said;
+        }
+
+        var peers = PeersOf(component, run, finding);
+        var instances = Math.Max(leastInstances, peers.Sum(c => (long)(c.Instances.Min ?? 0)));
+        if (instances <= 1 || (path is not null && MayShare(path, peers, run)))
+        {
+            return said;
+        }
+
+        return finding with
+        {
+            IsReplicated = true,
+            Message = MessageText.ReplaceConsequence(
+                finding.Message,
+                $"'{component.Name}' runs {instances} replicas: {consequence}."
+            ),
+            Evidence = finding.Evidence.Add(component.Evidence[0]),
+        };
     }
 
     /// <summary>Returns the reason why the deployment removes the risk of a finding, or null.</summary>
@@ -198,7 +220,10 @@ internal static class DeployedFindings
         return volume is null ? null : $"the files are on the persistent volume at {volume.MountPath}";
     }
 
-    /// <summary>Returns true if a mount path ends with the leading folders of a relative path, as <c>/app/data</c> does for <c>data/shop.db</c>.</summary>
+    /// <summary>
+    /// Returns true if a mount path ends with the leading folders of a relative path, as <c>/app/data</c> does for
+    /// <c>data/shop.db</c>.
+    /// </summary>
     private static bool EndsWithFolderOf(string mount, string relativePath)
     {
         var segments = relativePath.Split('/', '\\').Where(segment => segment is not ("" or ".")).ToArray();
@@ -207,14 +232,17 @@ internal static class DeployedFindings
             .Any(count => mount.TrimEnd('/').EndsWith("/" + string.Join('/', segments[..count]), StringComparison.Ordinal));
     }
 
-    /// <summary>False where no volume that all instances see can hold the path.</summary>
+    /// <summary>Returns true if a volume that all peer instances share may contain the path.</summary>
     private static bool MayShare(string path, Component[] peers, RunningProgram run) =>
         run
             .Graph.Declaration.Workloads.Where(w => peers.Any(peer => peer.Id == run.Graph.Find(w.Id)?.Id))
             .Aggregate(VolumesAt(path, run.Workload), (common, peer) => common.Intersect(VolumesAt(path, peer)))
             .Any();
 
-    /// <summary>Names of the volumes that the instances of a workload share and that may hold the path. The home folder is that of root or of the user of the .NET images.</summary>
+    /// <summary>
+    /// Returns the names of the volumes that all instances of a workload share and that may contain the path. <c>~</c> expands to
+    /// the home folder of root or of the <c>app</c> user of the .NET images.
+    /// </summary>
     private static IEnumerable<string> VolumesAt(string path, WorkloadDeclaration workload)
     {
         string[] meant = path.StartsWith('~') ? ["/root" + path[1..], "/home/app" + path[1..]] : [path];
@@ -230,7 +258,10 @@ internal static class DeployedFindings
             .Select(v => v.Name);
     }
 
-    /// <summary>Itself, and the workloads that run the same program behind the same proxy or name. A round by the clock needs no request, so that each copy does it.</summary>
+    /// <summary>
+    /// Returns the component and those that run the same program behind the same proxy or name. For timers (SPOF4009), which
+    /// run without a request, identically configured workloads are included too.
+    /// </summary>
     private static Component[] PeersOf(Component component, RunningProgram run, CodeFinding finding) =>
         [
             .. run
@@ -247,7 +278,10 @@ internal static class DeployedFindings
                 .DistinctBy(c => c.Id),
         ];
 
-    /// <summary>A role or a tenant of its own shows in the arguments or variables; where one of them is not known, it may lie there.</summary>
+    /// <summary>
+    /// Returns true if two workloads have the same arguments and variables. Any difference or unknown value may indicate a
+    /// different role or tenant.
+    /// </summary>
     private static bool AreCopies(WorkloadDeclaration one, WorkloadDeclaration other) =>
         one.Scope == other.Scope
         && one.Unknowns.IsEmpty
@@ -263,12 +297,18 @@ internal static class DeployedFindings
     private static (string Key, string Value) ValueOf(Setting variable) =>
         (variable.Key, variable.ConnectionText ?? variable.Display);
 
-    /// <summary>True for a value that the rule has not seen: one of the deployment, and for a library one of its program, a developer's default aside.</summary>
+    /// <summary>
+    /// Returns true for a value that the rule could not see: one from the deployment or, for a finding in a library, a non-local
+    /// one from the program that references it.
+    /// </summary>
     private static bool IsNewTo(CodeFinding finding, Setting setting, RunningProgram run) =>
         run.Configuration.IsDeployed(setting)
         || (finding.ProjectId != run.Projects[0].Id && setting.Endpoints.Any(e => !SingleHost.IsLocal(e.Host)));
 
-    /// <summary>Null where it is not known. A value that is written empty stays so where the whole environment of the container is known.</summary>
+    /// <summary>
+    /// Evaluates all parts of a condition. Returns null if the result is unknown. An empty value counts as empty if the whole
+    /// environment of the container is known.
+    /// </summary>
     private static bool? Runs(SettingCondition? when, RunningProgram run) =>
         when is null ? true : RunsWith(when, run) & Runs(when.And, run);
 
@@ -289,19 +329,22 @@ internal static class DeployedFindings
             connection.Options,
             connection.ExemptHosts
         );
-        return use.Judge(finding.RuleId, text, setting.Key) is not { } verdict
-            ? null
-            : finding with
-            {
-                Level =
-                    finding.Properties.ContainsKey(CodeFinding.LevelStated) ? finding.Level
-                    : verdict.IsWarning ? FindingLevel.Warning
-                    : FindingLevel.Note,
-                Message = MessageText.Format(connection.MessageFormat, verdict.Arguments),
-                Fix = verdict.Fix,
-                NodeId = verdict.Host is null ? finding.NodeId : "host:" + verdict.Host,
-                Evidence = [.. setting.Evidence.Reverse(), .. finding.Evidence.Where(e => e.Layer == EvidenceLayer.Code)],
-                Properties = verdict.Host is null ? finding.Properties : finding.Properties.SetItem("host", verdict.Host),
-            };
+        if (use.Judge(finding.RuleId, text, setting.Key) is not { } verdict)
+        {
+            return null;
+        }
+
+        var defaultSeverity = verdict.IsWarning ? FindingLevel.Warning : FindingLevel.Note;
+        var severity = finding.Properties.ContainsKey(CodeFinding.LevelStated) ? finding.Level : defaultSeverity;
+        var nodeId = verdict.Host is null ? finding.NodeId : "host:" + verdict.Host;
+        return finding with
+        {
+            Level = severity,
+            Message = MessageText.Format(connection.MessageFormat, verdict.Arguments),
+            Fix = verdict.Fix,
+            NodeId = nodeId,
+            Evidence = [.. setting.Evidence.Reverse(), .. finding.Evidence.Where(e => e.Layer == EvidenceLayer.Code)],
+            Properties = verdict.Host is null ? finding.Properties : finding.Properties.SetItem("host", verdict.Host),
+        };
     }
 }

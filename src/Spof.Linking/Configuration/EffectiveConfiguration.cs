@@ -2,7 +2,10 @@ using Spof.Text;
 
 namespace Spof.Linking;
 
-/// <summary>The configuration that a project sees in one container: its files, overlaid by environment, overlaid by variables.</summary>
+/// <summary>
+/// Represents the configuration that a project sees in one container. Environment-specific files override base files, and
+/// environment variables override both.
+/// </summary>
 internal sealed class EffectiveConfiguration
 {
     /// <summary>The variable that names the environment. Conditions in code refer to the environment by this key.</summary>
@@ -11,9 +14,12 @@ internal sealed class EffectiveConfiguration
     private readonly Dictionary<string, Setting> _values = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, Setting> _variables = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <param name="files">Configuration files of the project.</param>
-    /// <param name="container">The container whose variables win.</param>
-    /// <param name="environment">Environment asked for; null for the one the container sets, else Production, the framework's default.</param>
+    /// <summary>Merges the configuration files and the container's environment variables.</summary>
+    /// <param name="files">The configuration files of the project.</param>
+    /// <param name="container">The container whose environment variables override the files, or null.</param>
+    /// <param name="environment">
+    /// The environment name, or null to use the container's value, which defaults to Production.
+    /// </param>
     public EffectiveConfiguration(IEnumerable<ConfigurationFile> files, ContainerDeclaration? container, string? environment)
     {
         foreach (var variable in container?.Environment ?? [])
@@ -48,27 +54,35 @@ internal sealed class EffectiveConfiguration
     /// <summary>True if the deployment declares all settings, including secrets, as an AppHost does.</summary>
     public bool IsComplete { get; init; }
 
-    /// <summary>All values, each as the one that wins.</summary>
+    /// <summary>The effective setting of every key, after overrides are applied.</summary>
     public IEnumerable<Setting> Values => _values.Values;
 
     public Setting? Find(string key) => _values.GetValueOrDefault(key);
 
-    /// <summary>True for a value that the deployment gives, and no file of the project.</summary>
+    /// <summary>Returns true if the setting comes from the deployment rather than from a file of the project.</summary>
     public bool IsDeployed(Setting setting) => ReferenceEquals(FindVariable(setting.Key), setting);
 
     public Setting? FindVariable(string name) => _variables.GetValueOrDefault(name);
 
-    /// <summary>The value that an address is read from: that of the key itself, or the only one below it (a section read as an options class of one address).</summary>
-    public Setting? SettingOf(CodeAddress address) =>
-        address.Key is not { } key
-            ? null
-            : (
-                address.Origin == AddressOrigin.EnvironmentVariable
-                    ? FindVariable(key)
-                    : Find(key) ?? Below(key).FirstOrDefault(s => s.Endpoints.Length > 0)
-            ) ?? OtherEndpoint(key);
+    /// <summary>
+    /// Returns the setting that supplies an address, or null. If the key itself is not set, uses the first child setting that has
+    /// endpoints, which covers a section bound to an options class.
+    /// </summary>
+    public Setting? SettingOf(CodeAddress address)
+    {
+        if (address.Key is not { } key)
+        {
+            return null;
+        }
 
-    /// <summary>Of keys that stand in for each other, the first one that is set; the first of all where none is.</summary>
+        var setting =
+            address.Origin == AddressOrigin.EnvironmentVariable
+                ? FindVariable(key)
+                : Find(key) ?? Below(key).FirstOrDefault(s => s.Endpoints.Length > 0);
+        return setting ?? OtherEndpoint(key);
+    }
+
+    /// <summary>Returns the first address in a fallback chain whose key is set, or the first address if none is set.</summary>
     public CodeAddress Choose(CodeAddress address)
     {
         for (var next = address; next is not null; next = next.Otherwise)
@@ -82,14 +96,17 @@ internal sealed class EffectiveConfiguration
         return address;
     }
 
-    /// <summary>All values at or below the key, such as the entries of a list.</summary>
+    /// <summary>Returns all settings nested under a key, such as the entries of a list, ordered by key.</summary>
     public IEnumerable<Setting> Below(string key) =>
         _values
             .Where(v => v.Key.StartsWith(key + ":", StringComparison.OrdinalIgnoreCase))
             .OrderBy(v => v.Key, StringComparer.OrdinalIgnoreCase)
             .Select(v => v.Value);
 
-    /// <summary>An app host sets a key of service discovery for each endpoint of a service, and all lead to that service.</summary>
+    /// <summary>
+    /// Returns the "http" or "default" endpoint of the service that a service discovery key names. An AppHost sets one key per
+    /// endpoint, and all of them point to the same service.
+    /// </summary>
     private Setting? OtherEndpoint(string key) =>
         ConfigurationKey.Normalize(key).Split(':') is [var root, var service, _, "0"]
         && root.Equals("services", StringComparison.OrdinalIgnoreCase)

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace Spof.Linking;
 
-/// <summary>What the configuration of a program changes of its client integrations of Aspire.</summary>
+/// <summary>Applies a program's configuration to its Aspire client integrations.</summary>
 internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
 {
-    /// <summary>The client with the retries and the time limit that its settings give it. A limit in the code stands before them.</summary>
+    /// <summary>Returns the dependency with its configured retries and timeout. A timeout set in code takes precedence.</summary>
     public CodeDependency Apply(CodeDependency dependency)
     {
         var client = IsOn(dependency, "DisableRetry")
@@ -46,7 +46,7 @@ internal sealed class IntegrationSettings(EffectiveConfiguration configuration)
         };
     }
 
-    /// <summary>The program whose health pages no longer ask what only a check that is switched off has asked.</summary>
+    /// <summary>Returns a copy of the program without the entry dependencies that come from disabled health checks.</summary>
     public CodeProject WithoutDisabledChecks(CodeProject program, IEnumerable<CodeDependency> dependencies)
     {
         var disabled = dependencies.Where(d => IsOn(d, "DisableHealthChecks")).Select(d => d.Id).ToHashSet();

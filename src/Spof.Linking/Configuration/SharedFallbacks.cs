@@ -1,6 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>Finds fallbacks that call the very server that they stand in for. Only the configuration shows that two keys name one server.</summary>
+/// <summary>
+/// Finds fallbacks that call the same server as the dependency that they replace. Only the configuration shows that two keys
+/// point to one server.
+/// </summary>
 /// <param name="dependencies">The dependencies of a program and of the projects that it references.</param>
 /// <param name="configuration">The configuration of the program.</param>
 internal sealed class SharedFallbacks(IEnumerable<CodeDependency> dependencies, EffectiveConfiguration configuration)

@@ -2,33 +2,33 @@ using Spof.Text;
 
 namespace Spof.Linking;
 
-/// <summary>Where the hosts of one address lead.</summary>
-/// <param name="Targets">Component ids, without doubles.</param>
-/// <param name="Reaches">What the address reaches of a store with roles.</param>
-/// <param name="IsSoft">True when no request fails for want of them: they receive telemetry, or are the primary that the caller follows.</param>
-/// <param name="IsByName">True when nothing but the name of a project shows where one of them leads.</param>
+/// <summary>Represents the components that the hosts of one address resolve to.</summary>
+/// <param name="Targets">The distinct component ids.</param>
+/// <param name="Reaches">The access (read, write or both) that the address provides to a store with replica roles.</param>
+/// <param name="IsSoft">True if no request needs the targets: they receive telemetry, or are the caller's own primary.</param>
+/// <param name="IsByName">True if at least one host was matched by name alone, without a declaration.</param>
 internal sealed record LinkedAddress(ImmutableArray<string> Targets, Access Reaches, bool IsSoft, bool IsByName)
 {
-    /// <summary>The only member from which the client can learn of the others of its cluster; null where there is no such one.</summary>
+    /// <summary>The id of the only node through which the client discovers the rest of its cluster, or null.</summary>
     public string? Seed { get; init; }
 }
 
-/// <summary>What is known of a call besides its address.</summary>
-/// <param name="From">Id of the component that calls.</param>
-/// <param name="Scope">Scope in which it looks up short names.</param>
-/// <param name="Technology">What it speaks; null where nothing says it.</param>
-/// <param name="IsSoft">True where no request fails for want of an answer.</param>
-/// <param name="IsDirect">True where it is told to stay with the member that it names.</param>
+/// <summary>Describes the caller of an address that is being resolved.</summary>
+/// <param name="From">The id of the calling component.</param>
+/// <param name="Scope">The scope in which short host names are resolved.</param>
+/// <param name="Technology">The client technology, or null if it is unknown.</param>
+/// <param name="IsSoft">True if requests succeed even when the call fails.</param>
+/// <param name="IsDirect">True if the client is configured to connect only to the named cluster member.</param>
 internal sealed record Caller(string From, string Scope, string? Technology = null, bool IsSoft = false, bool IsDirect = false)
 {
-    /// <summary>True where the address names further hosts.</summary>
+    /// <summary>True if the address lists more than one host.</summary>
     public bool IsOfList { get; init; }
 
     /// <summary>The client in the code that uses the address; null for an address from a manifest.</summary>
     public CodeDependency? Client { get; init; }
 }
 
-/// <summary>Joins hosts to components; counts and lists those that lead nowhere.</summary>
+/// <summary>Resolves host names to components, and records the hosts that cannot be resolved.</summary>
 internal sealed class AddressLinker(
     TargetGraph graph,
     HostResolver hosts,
@@ -47,24 +47,25 @@ internal sealed class AddressLinker(
 
     private enum Match
     {
-        /// <summary>A manifest calls it so, or it is known all over the world.</summary>
+        /// <summary>The host is declared in a manifest or is a public host name.</summary>
         Declared,
 
-        /// <summary>A project is called so.</summary>
+        /// <summary>The host matches the name of a project.</summary>
         Project,
 
-        /// <summary>Nothing explains the name.</summary>
+        /// <summary>The host matches nothing and is added as an external host.</summary>
         HostAlone,
 
-        /// <summary>It is left to the other repositories of the system.</summary>
+        /// <summary>The host is expected to be provided by another repository of the system.</summary>
         Open,
     }
 
-    /// <param name="endpoints">Hosts of the address; any of them is enough.</param>
-    /// <param name="caller">Who has the address.</param>
-    /// <param name="evidence">Chain so far; the last hop names the host.</param>
-    /// <param name="listMissing">False for values that may well be no addresses.</param>
-    /// <returns>Null when no host leads to a component.</returns>
+    /// <summary>Resolves the hosts of an address to components.</summary>
+    /// <param name="endpoints">The hosts of the address. Any one of them is sufficient.</param>
+    /// <param name="caller">The component that uses the address.</param>
+    /// <param name="evidence">The evidence chain so far. Its last item names the host.</param>
+    /// <param name="listMissing">False to skip reporting unresolved hosts, for values that might not be addresses.</param>
+    /// <returns>The resolved address, or null if no host resolves to a component.</returns>
     public LinkedAddress? Link(
         ImmutableArray<EndpointAddress> endpoints,
         Caller caller,
@@ -85,7 +86,7 @@ internal sealed class AddressLinker(
                     clusterByMember.TryGetValue(id, out var cluster) && clusterByMember.GetValueOrDefault(caller.From) == cluster;
                 if (isMember && graph.Find(cluster!)!.Replication != ReplicationStyle.PrimaryReplica)
                 {
-                    // Members name each other to form the cluster, which says what it needs of them.
+                    // Members reference each other to form the cluster. The cluster component already models that dependency.
                     graph.CountEndpoint(resolved: true);
                     continue;
                 }
@@ -110,17 +111,20 @@ internal sealed class AddressLinker(
         }
 
         var clustered = Clustered(targets.ToImmutable(), caller.IsDirect ? null : caller.Technology);
-        return targets.Count == 0
-            ? null
-            : new LinkedAddress(clustered, reaches, isSoft, isByName)
-            {
-                Seed = targets is [var only] && clustered[0] != only ? only : null,
-            };
+        if (targets.Count == 0)
+        {
+            return null;
+        }
+
+        return new LinkedAddress(clustered, reaches, isSoft, isByName)
+        {
+            Seed = targets is [var only] && clustered[0] != only ? only : null,
+        };
     }
 
     /// <summary>
-    /// What a manifest calls so; else, where only the platform could answer to the name, the project of that name; else an outside host. Without
-    /// any manifest each name is a host.
+    /// Resolves a host to a declared component, then to a project of the same name (for platform-internal names only), then to an
+    /// external host. If the target has no manifests, every name can be an external host.
     /// </summary>
     private (string Id, Match How)? Find(
         EndpointAddress endpoint,
@@ -144,17 +148,12 @@ internal sealed class AddressLinker(
                 );
             }
 
-            return (
-                (
-                    _meshRoutes.Contains(id) && caller.From != id && graph.Find(caller.From)!.CanFail
-                        ? RouteFor(endpoint, _meshRoutes[id])?.Id
-                        : null
-                ) ?? id,
-                Match.Declared
-            );
+            var isInterceptedByMesh = _meshRoutes.Contains(id) && caller.From != id && graph.Find(caller.From)!.CanFail;
+            var meshRoute = isInterceptedByMesh ? RouteFor(endpoint, _meshRoutes[id]) : null;
+            return (meshRoute?.Id ?? id, Match.Declared);
         }
 
-        // Only where code calls it: a variable with a public address mostly serves for links.
+        // Match public routes only for calls in code. A variable that holds a public address is usually used to build links.
         if (
             caller.Technology is not null
             && endpoint.Host.Contains('.')
@@ -175,30 +174,39 @@ internal sealed class AddressLinker(
             return (open, Match.Open);
         }
 
-        return isPlatformName && graph.Declaration.Kind != TargetKind.Code ? null
-            : ExternalHosts.GetOrAdd(graph, endpoint, caller.Technology, evidence[^1]) is { } host
-                ? (host, isPlatformName ? Match.HostAlone : Match.Declared)
-            : null;
+        if (isPlatformName && graph.Declaration.Kind != TargetKind.Code)
+        {
+            return null;
+        }
+
+        if (ExternalHosts.GetOrAdd(graph, endpoint, caller.Technology, evidence[^1]) is not { } host)
+        {
+            return null;
+        }
+
+        return (host, isPlatformName ? Match.HostAlone : Match.Declared);
     }
 
-    /// <summary>The app that a sidecar is asked for by path, or that a client of Dapr takes the host for.</summary>
-    private string? DaprAppAt(EndpointAddress endpoint, Caller caller) =>
-        graph.DaprApps.Count == 0
-            ? null
-            : graph
-                .DaprAppsCalled(
-                    endpoint.Path?.Split('/') is ["", "v1.0", "invoke", var app, ..] ? app : endpoint.Host,
-                    caller.Scope
-                )
-                .FirstOrDefault()
-                ?.Id;
+    /// <summary>Returns the id of the Dapr app that an endpoint names in its invoke path or as its host, or null.</summary>
+    private string? DaprAppAt(EndpointAddress endpoint, Caller caller)
+    {
+        if (graph.DaprApps.Count == 0)
+        {
+            return null;
+        }
+
+        var appId = endpoint.Path?.Split('/') is ["", "v1.0", "invoke", var app, ..] ? app : endpoint.Host;
+        return graph.DaprAppsCalled(appId, caller.Scope).FirstOrDefault()?.Id;
+    }
 
     private static RouteDeclaration? RouteFor(EndpointAddress endpoint, IEnumerable<RouteDeclaration> routes) =>
         routes
             .Where(r => RequestPath.FromPattern(r.Path).Covers(RequestPath.FromPattern(endpoint.Path)))
             .MaxBy(r => r.Path?.Length ?? 0);
 
-    /// <summary>Two or more members of one cluster mean the cluster, and one where the client asks it for the others.</summary>
+    /// <summary>
+    /// Replaces the members of one cluster with the cluster itself, if there are several or if the client discovers the others.
+    /// </summary>
     public ImmutableArray<string> Clustered(ImmutableArray<string> targets, string? technology = null)
     {
         var clusters = targets.Select(t => clusterByMember.GetValueOrDefault(t) ?? _pods.WorkloadOf(t)).Distinct().ToArray();

@@ -1,20 +1,21 @@
 namespace Spof.Linking;
 
-/// <param name="Code">A dependency that the code shows.</param>
-/// <param name="Edge">Where it leads; null when that is not known.</param>
+/// <summary>Pairs a dependency found in code with the graph edge that it resolves to.</summary>
+/// <param name="Code">The dependency found in code.</param>
+/// <param name="Edge">The resolved edge, or null if the address is unresolved.</param>
 internal sealed record LinkedDependency(CodeDependency Code, Dependency? Edge)
 {
-    /// <summary>The value that holds its address; null where the code does.</summary>
+    /// <summary>The setting that holds the address, or null if the address is hard-coded.</summary>
     public Setting? Setting { get; init; }
 }
 
 /// <summary>
-/// Makes one dependency of a provider and those that the code asks when it fails: one of them is enough. An alternative is never a need
-/// of its own, also where what it stands in for is not known.
+/// Merges a dependency and its fallbacks into one edge that any of them satisfies. A fallback is never a hard dependency on its
+/// own, even if the dependency that it replaces is unresolved.
 /// </summary>
 internal static class AlternativeEdges
 {
-    /// <summary>More ways from an alternative back to what is asked first are not followed; code has one or two.</summary>
+    /// <summary>The maximum number of fallback chains to follow from one fallback. Real code has one or two.</summary>
     private const int MaxPaths = 64;
 
     public static IEnumerable<Dependency> Join(IReadOnlyList<LinkedDependency> linked)
@@ -38,14 +39,25 @@ internal static class AlternativeEdges
             joined.Add(last, JoinOne(last, byId, parts, sets));
         }
 
-        return linked.SelectMany(l =>
-            joined.TryGetValue(l, out var edges) ? edges
-            : l.Edge is null || (l.Edge.Strength == Strength.Soft && parts.Contains(l)) ? []
-            : [l.Edge]
-        );
+        return linked.SelectMany(GetEdges);
+
+        IEnumerable<Dependency> GetEdges(LinkedDependency dependency)
+        {
+            if (joined.TryGetValue(dependency, out var edges))
+            {
+                return edges;
+            }
+
+            if (dependency.Edge is null || (dependency.Edge.Strength == Strength.Soft && parts.Contains(dependency)))
+            {
+                return [];
+            }
+
+            return [dependency.Edge];
+        }
     }
 
-    /// <summary>True for an alternative after which nothing else is asked.</summary>
+    /// <summary>Returns true for a fallback that has no further fallback.</summary>
     private static bool IsLast(LinkedDependency linked) =>
         !linked.Code.AlternativeTo.IsEmpty && linked.Edge is { Strength: Strength.Hard };
 
@@ -73,7 +85,7 @@ internal static class AlternativeEdges
 
             if (path.Any(p => p.Edge!.Strength == Strength.Hard && p.Code.AlternativeTo.IsEmpty))
             {
-                continue; // The caller fails without that one anyway.
+                continue; // The chain contains a dependency that the caller requires regardless of the fallback.
             }
 
             parts.UnionWith(path);
@@ -84,20 +96,18 @@ internal static class AlternativeEdges
             }
         }
 
-        // An alternative without a pair is asked, but nothing fails for want of it alone.
-        return edges.Count > 0 || parts.Contains(last)
-            ? edges
-            :
-            [
-                last.Edge! with
-                {
-                    Strength = unknown is null ? Strength.Soft : Strength.Unknown,
-                    Unknowns = unknown is null ? [] : [unknown],
-                },
-            ];
+        if (edges.Count > 0 || parts.Contains(last))
+        {
+            return edges;
+        }
+
+        // The fallback could not be merged. It is still called, but its failure alone breaks nothing.
+        return unknown is null
+            ? [last.Edge! with { Strength = Strength.Soft, Unknowns = [] }]
+            : [last.Edge! with { Strength = Strength.Unknown, Unknowns = [unknown] }];
     }
 
-    /// <summary>The dependencies from what is asked first to the last alternative, for each way that leads there.</summary>
+    /// <summary>Returns each chain of dependencies that leads from a primary dependency to the given last fallback.</summary>
     private static IEnumerable<ImmutableArray<LinkedDependency>> PathsOf(
         LinkedDependency last,
         Dictionary<string, LinkedDependency> byId

@@ -1,9 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>What a program needs of the cloud around it, although no address says so.</summary>
+/// <summary>Finds dependencies on cloud infrastructure that no address declares.</summary>
 internal static class CloudEdges
 {
-    /// <summary>The machines that it runs on, and a gateway for each call of a third party.</summary>
+    /// <summary>Adds edges from each workload to the nodes that it runs on and to the egress gateways that it uses.</summary>
     public static void AddInfrastructureEdges(TargetGraph graph)
     {
         var pools = graph
@@ -14,53 +14,61 @@ internal static class CloudEdges
             var id = graph.Find(workload.Id)!.Id;
             if (!workload.RunsOn.IsEmpty)
             {
-                var need = new Dependency
-                {
-                    From = id,
-                    Targets = [.. workload.RunsOn.SelectMany(c => NodesOf(workload.Placement, c, pools[c]))],
-                    Strength = Strength.Hard,
-                    Evidence = [workload.At with { How = Certainty.Inferred }],
-                };
-                var doubt = new Unknown(
-                    Unknown.Strength,
-                    "the scanned files do not show which cluster it runs in",
-                    workload.At.At
-                );
-                List<Dependency> needs = workload is { Cloud: null, RunsOn.Length: > 1 }
-                    ?
-                    [
-                        .. workload.RunsOn.Select(c =>
-                            need with
-                            {
-                                Targets = NodesOf(workload.Placement, c, pools[c]),
-                                Strength = Strength.Unknown,
-                                Unknowns = [doubt],
-                            }
-                        ),
-                    ]
-                    : [need];
-                needs.ForEach(graph.AddDependency);
+                AddNodeEdges(graph, workload, id, pools);
             }
 
-            foreach (
-                var call in workload.Egress.IsEmpty
-                    ? []
-                    : graph
-                        .DependenciesOf(id)
-                        .Where(d =>
-                            d.Targets.All(t => graph.Find(t) is { Kind: ComponentKind.ThirdParty } or { IsInOwnDomain: true })
-                        )
-                        .ToList()
-            )
+            if (!workload.Egress.IsEmpty)
             {
-                graph.AddDependency(call with { Targets = workload.Egress, Needed = 1, Client = null, Weakness = null });
+                AddEgressEdges(graph, workload, id);
             }
         }
     }
 
+    private static void AddNodeEdges(TargetGraph graph, WorkloadDeclaration workload, string id, ILookup<string, NodePool> pools)
+    {
+        var dependency = new Dependency
+        {
+            From = id,
+            Targets = [.. workload.RunsOn.SelectMany(c => NodesOf(workload.Placement, c, pools[c]))],
+            Strength = Strength.Hard,
+            Evidence = [workload.At with { How = Certainty.Inferred }],
+        };
+        if (workload is not { Cloud: null, RunsOn.Length: > 1 })
+        {
+            graph.AddDependency(dependency);
+            return;
+        }
+
+        var unknown = new Unknown(Unknown.Strength, "the scanned files do not show which cluster it runs in", workload.At.At);
+        foreach (var cluster in workload.RunsOn)
+        {
+            graph.AddDependency(
+                dependency with
+                {
+                    Targets = NodesOf(workload.Placement, cluster, pools[cluster]),
+                    Strength = Strength.Unknown,
+                    Unknowns = [unknown],
+                }
+            );
+        }
+    }
+
+    private static void AddEgressEdges(TargetGraph graph, WorkloadDeclaration workload, string id)
+    {
+        var outboundCalls = graph
+            .DependenciesOf(id)
+            .Where(d => d.Targets.All(t => graph.Find(t) is { Kind: ComponentKind.ThirdParty } or { IsInOwnDomain: true }))
+            .ToList();
+        foreach (var call in outboundCalls)
+        {
+            graph.AddDependency(call with { Targets = workload.Egress, Needed = 1, Client = null, Weakness = null });
+        }
+    }
+
     /// <summary>
-    /// The store that a client means whose address is given outside of the files: of those of its product, the one that the settings or grants of the program name,
-    /// else the one that is called like the client, else the only one. Null where that is not one.
+    /// Infers the cloud store that a client uses when its address is set outside the scanned files. Among the stores of the
+    /// client's product, picks the only one, the one that the program's settings or permissions reference, or the one with a
+    /// similar name. Returns null if the choice is ambiguous.
     /// </summary>
     public static WorkloadDeclaration? StoreOf(TargetGraph graph, Component caller, CodeDependency client)
     {
@@ -82,17 +90,32 @@ internal static class CloudEdges
             .SelectMany(n => n.WorkloadIds)
             .Concat(target.Traffic.Where(t => graph.Find(t.FromWorkloadId)?.Id == caller.Id).Select(t => t.ToWorkloadId));
         var name = NameLikeness.Stem(Spof.Text.ConfigurationKey.Leaf(client.Address.Key ?? client.Name));
-        var named = stores.IntersectBy(told, s => s.Id).ToList();
-        return named is [var only] ? only
-            : target.Kind == TargetKind.Aspire ? null // An app host gives every address.
-            : stores.FindAll(s => name.Length > 2 && NameLikeness.Normalise(s.Name).Contains(name, StringComparison.Ordinal))
-                is [var alike]
-                ? alike
-            : Spof.Libraries.Server.Named(client.Technology)?.AmazonName is not null ? named.FirstOrDefault()
-            : null;
+        var referencedStores = stores.IntersectBy(told, s => s.Id).ToList();
+        if (referencedStores is [var only])
+        {
+            return only;
+        }
+
+        if (target.Kind == TargetKind.Aspire)
+        {
+            return null; // An AppHost declares every address, so there is nothing to guess.
+        }
+
+        var similarStores = stores.FindAll(s =>
+            name.Length > 2 && NameLikeness.Normalise(s.Name).Contains(name, StringComparison.Ordinal)
+        );
+        if (similarStores is [var similar])
+        {
+            return similar;
+        }
+
+        return Spof.Libraries.Server.Named(client.Technology)?.AmazonName is not null ? referencedStores.FirstOrDefault() : null;
     }
 
-    /// <summary>The pools whose taints a pod tolerates and whose labels it asks for, else the cluster. A label that no pool declares, such as that of the system, is taken to be on all.</summary>
+    /// <summary>
+    /// Returns the ids of the node pools that match a pod's tolerations and node labels, or the cluster id if none does. A label
+    /// that no pool declares, such as a system label, is assumed to be on every pool.
+    /// </summary>
     private static ImmutableArray<string> NodesOf(PlacementDeclaration pod, string cluster, IEnumerable<NodePool> pools)
     {
         if (pod.Tolerations.IsEmpty)

@@ -2,10 +2,11 @@ using Spof.Text;
 
 namespace Spof.Linking;
 
-/// <summary>Dependencies that the code of a container shows: each client's address followed through the configuration it sees there.</summary>
+/// <summary>Adds the dependencies found in a container's code by resolving each client's address in its configuration.</summary>
 internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
 {
-    /// <returns>Keys of the settings that the code reads, so that they are not read again as bare variables.</returns>
+    /// <summary>Adds an edge for each dependency of a deployed project and of the projects that it references.</summary>
+    /// <returns>The keys of the settings that the code reads, so that they are not linked again as plain variables.</returns>
     public IReadOnlySet<string> AddCodeEdges(
         Component component,
         string scope,
@@ -75,7 +76,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             Link(component, scope, [], call, address, new([], new() { Name = component.Name, Environment = [address] }, null), [])
         );
 
-    /// <summary>Null when the address leads to no component.</summary>
+    /// <summary>Resolves a code dependency to an edge. Returns null if its address does not resolve to a component.</summary>
     private Dependency? Link(
         Component component,
         string scope,
@@ -99,7 +100,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                 read.Add(ConfigurationKey.Normalize(setting.Key));
                 if (dependency.Technology == Technology.Redis && setting.Options.Contains("abortConnect=false"))
                 {
-                    phase &= ~Phase.Startup; // Connect returns without a connection, so that the start does not need one.
+                    phase &= ~Phase.Startup; // Connect succeeds without a connection, so startup does not require the server.
                 }
 
                 endpoints = EndpointsOf(setting, configuration, read);
@@ -178,7 +179,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             Name(target, dependency);
             if (address.UnknownReason is { } open && endpoints == address.Endpoints)
             {
-                // The code names the service and leaves open where it runs.
+                // The code names the service but not its region.
                 LeaveOpen(target, new Unknown("region", open, code.FirstOrDefault()?.At));
             }
         }
@@ -198,6 +199,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             );
         }
 
+        var basePath = graph.Ends is not null && linked.Targets.Any(OpenEnds.IsHost) ? endpoints[0].Path : null;
         return new Dependency
         {
             From = component.Id,
@@ -209,14 +211,17 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             IsOfOwnEndpoints = dependency.IsOfOwnEndpoints,
             Reaches = linked.Reaches,
             AddressPath = endpoints[0].Path,
-            BasePath = graph.Ends is not null && linked.Targets.Any(OpenEnds.IsHost) ? endpoints[0].Path : null,
+            BasePath = basePath,
             Client = StoreLimits.LimitsFromSettings(dependency, setting),
             Evidence = chain,
             Unknowns = strength == Strength.Unknown ? dependency.Unknowns : [],
         };
     }
 
-    /// <summary>True for no address, for that of a developer, and for a service of Amazon as a whole.</summary>
+    /// <summary>
+    /// Returns true if the deployment must supply the real address: it is missing, is a local development address, or names only
+    /// an AWS service.
+    /// </summary>
     private bool IsLeftToDeployment(
         ImmutableArray<EndpointAddress> endpoints,
         CodeAddress address,
@@ -229,7 +234,9 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             || (graph.Declaration.IsCloud && !e.Host.Contains('.') && setting is not null && !configuration.IsDeployed(setting))
         );
 
-    /// <summary>What code connects to is needed unless the code shows a substitute, or shows nothing that would need it.</summary>
+    /// <summary>
+    /// Returns the strength of a dependency: hard, unless the code has a fallback or the strength is unresolved.
+    /// </summary>
     public static Strength GetStrength(CodeDependency dependency) =>
         dependency.Strength switch
         {
@@ -238,7 +245,9 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             _ => Strength.Hard,
         };
 
-    /// <summary>Hosts of the value; a bare word counts where an address is wanted. A list of values is a list of hosts.</summary>
+    /// <summary>
+    /// Returns the endpoints in a setting. Treats a single word as a host, and expands a list to all its entries.
+    /// </summary>
     private static ImmutableArray<EndpointAddress> EndpointsOf(
         Setting setting,
         EffectiveConfiguration configuration,
@@ -247,7 +256,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     {
         if (setting is { Endpoints.IsEmpty: true, Plain: { } url } && url.Contains("://", StringComparison.Ordinal))
         {
-            // Its key (an issuer, an audience) speaks of no address, but the code takes it for one.
+            // The key (such as an issuer or audience) does not suggest an address, but the code uses the value as one.
             return SettingFactory.Create("Url", url, []).Endpoints;
         }
 
@@ -272,7 +281,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         return [.. others.SelectMany(o => o.Endpoints).Distinct()];
     }
 
-    /// <summary>The client's library tells what an otherwise unknown component is.</summary>
+    /// <summary>Sets the kind and technology of an unclassified component from the client library that calls it.</summary>
     private void Name(string id, CodeDependency client)
     {
         var server = client.CustomServer is { } custom
@@ -295,11 +304,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     private void Miss(Component component, CodeDependency dependency, Setting? setting, ImmutableArray<Evidence> chain)
     {
         var address = dependency.Address;
-        var reason = setting?.UnknownReason
-            ?? (address.Key is { } key && setting is null ? $"no file or variable of this target sets '{key}'" : null)
-            ?? (setting is not null ? $"the value of '{setting.Key}' contains no host name" : null)
-            ?? address.UnknownReason
-            ?? "the code does not show the address";
+        var reason = DescribeUnresolvedAddress(address, setting);
         graph.CountEndpoint(resolved: false);
         graph.AddUnlinkedClient(new(component.Id, dependency.Name, dependency.Technology), dependency);
         graph.AddUnlinked(
@@ -313,7 +318,21 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         );
     }
 
-    /// <summary>True where no request fails for want of it: the code shows a substitute, asks it in place of another, or needs it to start alone.</summary>
+    private static string DescribeUnresolvedAddress(CodeAddress address, Setting? setting)
+    {
+        if (setting is not null)
+        {
+            return setting.UnknownReason ?? $"the value of '{setting.Key}' contains no host name";
+        }
+
+        return address.Key is { } key
+            ? $"no file or variable of this target sets '{key}'"
+            : address.UnknownReason ?? "the code does not show the address";
+    }
+
+    /// <summary>
+    /// Returns true if no request requires the dependency: it has a fallback, is one, or is used only at startup.
+    /// </summary>
     private static bool IsSoft(CodeDependency dependency) =>
         dependency.Strength == Strength.Soft || !dependency.AlternativeTo.IsEmpty || dependency.Phase is 0 or Phase.Startup;
 

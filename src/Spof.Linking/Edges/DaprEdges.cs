@@ -1,12 +1,15 @@
 namespace Spof.Linking;
 
-/// <summary>What one program needs through Dapr: the servers of its components, other apps, the sidecars on the way, and for actors the control plane.</summary>
-/// <param name="graph">The target.</param>
-/// <param name="from">Id of the program's component.</param>
-/// <param name="link">Follows an address as for any other client; gives null where it leads nowhere.</param>
+/// <summary>
+/// Adds the dependencies that one program has through Dapr: the servers behind its components, other apps, their sidecars and,
+/// for actors, the control plane.
+/// </summary>
+/// <param name="graph">The graph of the deployment target.</param>
+/// <param name="from">The id of the program's component.</param>
+/// <param name="link">Resolves an address to an edge, or returns null if it is unresolved.</param>
 internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDependency, Setting, Dependency?> link)
 {
-    /// <summary>Between sidecars Dapr repeats a call three times when the other one does not answer, and sets no time limit (runtime 1.18).</summary>
+    /// <summary>Dapr's default policy between sidecars: three retries and no timeout (runtime 1.18).</summary>
     private static readonly Resilience BuiltIn = new() { HasRetry = true, HasCircuitBreaker = false };
 
     private static readonly Remedy OutOfScope = new(
@@ -21,7 +24,9 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     public static bool IsCall(CodeDependency dependency) =>
         dependency.Technology.StartsWith(Technology.Dapr, StringComparison.Ordinal);
 
-    /// <summary>The program in which each route that a subscription or an input binding leads to is a consumer.</summary>
+    /// <summary>
+    /// Returns a copy of the program in which routes targeted by subscriptions or input bindings are consumers.
+    /// </summary>
     public static CodeProject WithSubscriptions(CodeProject program, DaprSidecar? sidecar)
     {
         var bindings = (sidecar?.Components ?? [])
@@ -63,8 +68,9 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         return program;
     }
 
-    /// <param name="call">As the entries of the program need it.</param>
-    /// <param name="name">Of the component, app or type of actor; null where it is not known.</param>
+    /// <summary>Adds the edges for one call through Dapr.</summary>
+    /// <param name="call">The dependency, with the strength and phase that the program's entry points require.</param>
+    /// <param name="name">The name of the component, app or actor type, or null if it is unknown.</param>
     public void AddCall(CodeDependency call, string? name)
     {
         AddNeed(call, _own?.Dapr!.WorkloadId);
@@ -103,7 +109,10 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         }
     }
 
-    /// <summary>A sidecar does not start without what it connects to, used or not. Of a program whose code is not read, only the scopes show what it uses.</summary>
+    /// <summary>
+    /// Adds the sidecar's dependencies. A sidecar cannot start without the components that it connects to, even unused ones. If
+    /// the program's code was not read, only the component scopes indicate which ones it uses.
+    /// </summary>
     public void AddSidecar(bool isCodeRead)
     {
         var sidecar = _own!.Dapr!;
@@ -126,13 +135,16 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
                 $"the code of '{_own.Name}' was not read, so it is unknown whether it uses the component '{component.Name}'",
                 component.At.At
             );
-            AddComponent(
-                isCodeRead ? loaded with { Phase = Phase.Startup }
-                    : component.IsScoped ? loaded
-                    : loaded with { Strength = Strength.Unknown, Unknowns = [doubt] },
-                component,
-                null
-            );
+            if (isCodeRead)
+            {
+                loaded = loaded with { Phase = Phase.Startup };
+            }
+            else if (!component.IsScoped)
+            {
+                loaded = loaded with { Strength = Strength.Unknown, Unknowns = [doubt] };
+            }
+
+            AddComponent(loaded, component, null);
         }
 
         var start = Call(from, sidecar.AppId, sidecar.At) with { Phase = Phase.Startup };
@@ -193,7 +205,10 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         AddNeed(call, apps is [var only] ? only.Dapr!.WorkloadId : null);
     }
 
-    /// <summary>An actor lives in the app that registers its type. What one of another app needs, the route to it carries.</summary>
+    /// <summary>
+    /// Adds the edges for an actor call. An actor runs in the app that registers its type, so a remote actor's own dependencies
+    /// are reached through that app.
+    /// </summary>
     private void AddActor(CodeDependency call, string? type)
     {
         var hosts = graph
@@ -221,7 +236,9 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         }
     }
 
-    /// <summary>Where no file installs a part, it is there all the same, with an unknown number of instances.</summary>
+    /// <summary>
+    /// Adds edges to control plane services. One that no file installs is added with an unknown instance count.
+    /// </summary>
     private void AddControlPlane(CodeDependency call, params string[] parts)
     {
         foreach (var technology in _own is { Dapr.IsManaged: false } ? parts : [])
@@ -248,16 +265,13 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
     {
         if (component is null)
         {
-            AddAddress(
-                call,
-                SettingFactory.Missing(
-                    call.Name,
-                    _own is null ? "no scanned file adds a Dapr sidecar to the program"
-                        : wanted is null ? "the code does not show which component or app it calls"
-                        : $"no component in the scope of '{_own.Dapr!.AppId}' {wanted}",
-                    []
-                )
-            );
+            var reason = (_own, wanted) switch
+            {
+                (null, _) => "no scanned file adds a Dapr sidecar to the program",
+                (_, null) => "the code does not show which component or app it calls",
+                _ => $"no component in the scope of '{_own.Dapr!.AppId}' {wanted}",
+            };
+            AddAddress(call, SettingFactory.Missing(call.Name, reason, []));
         }
         else if (component.Address is { } address)
         {
@@ -293,7 +307,7 @@ internal sealed class DaprEdges(TargetGraph graph, string from, Func<CodeDepende
         }
     }
 
-    /// <summary>The sidecar is the client, so that the limits of the drivers of .NET do not count.</summary>
+    /// <summary>Adds an edge to an address. The sidecar is the client, so .NET driver defaults do not apply.</summary>
     private void AddAddress(CodeDependency call, Setting address)
     {
         if (link(call with { Address = new() { Key = call.Name } }, address) is { } edge)

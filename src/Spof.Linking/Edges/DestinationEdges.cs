@@ -3,11 +3,11 @@ using Spof.Libraries;
 namespace Spof.Linking;
 
 /// <summary>
-/// A cluster of brokers survives the loss of a node; a queue or topic does only if it has copies enough. One that has not is a component of its own, which
-/// all need who name it.
+/// Adds dependencies on under-replicated queues and topics. A broker cluster survives the failure of a node, but a destination
+/// does only if it has enough replicas. One that does not becomes a separate component that its users depend on.
 /// </summary>
-/// <param name="graph">The target, with the edges of its code.</param>
-/// <param name="clusterByMember">Clusters of several workloads.</param>
+/// <param name="graph">The graph of the deployment target, which already contains the edges found in code.</param>
+/// <param name="clusterByMember">The cluster id of each workload that is a member of a multi-workload cluster.</param>
 internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<string, string> clusterByMember)
 {
     private static readonly Remedy TopicFix = new(
@@ -15,7 +15,8 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         "For an existing topic, you must reassign the partitions."
     );
 
-    /// <param name="singleCopies">What code rules found to be made with one copy, by the component whose code makes it.</param>
+    /// <summary>Adds an edge from each broker client to each under-replicated destination that it uses.</summary>
+    /// <param name="singleCopies">The findings about destinations that code creates with one replica, by component id.</param>
     public void AddDestinationEdges(ILookup<string, CodeFinding> singleCopies)
     {
         var clients = graph
@@ -46,7 +47,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
                 );
             }
 
-            // Code that makes its topics says how many copies they have.
+            // Code that creates its own destinations overrides the broker's default replica count.
             var isDecidedInCode = clients[broker.Id]
                 .Any(e => graph.ProgramOf(graph.Find(e.From)!) is { AsksForQuorumQueues: true });
             var stated = workload.Replication!.Destinations.RemoveAll(d => isDecidedInCode && d is { Name: null, Copies: 1 });
@@ -60,7 +61,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
                         is var (copies, weakness)
                     )
                     {
-                        // Which routes use which of several destinations is not followed.
+                        // The analysis does not track which route uses which of several destinations.
                         var at = used.Count > 1 ? copies.At with { How = Certainty.Inferred } : copies.At;
                         graph.AddDependency(
                             edge with
@@ -75,7 +76,10 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         }
     }
 
-    /// <summary>Where nobody asks for another type, the queues are classic ones, unless somebody has made them by hand. A bus makes its own.</summary>
+    /// <summary>
+    /// Adds a dependency on a classic queue if no client requests quorum queues. Its strength is unknown, because the queues may
+    /// have been created manually, unless a message bus library declares them.
+    /// </summary>
     private void DoubtQueues(Component broker, Dependency[] clients)
     {
         if (Array.Exists(clients, e => graph.ProgramOf(graph.Find(e.From)!) is { AsksForQuorumQueues: true }))
@@ -101,7 +105,10 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         }
     }
 
-    /// <summary>A declared queue that no code names is reached through an exchange, or by a name that was not read.</summary>
+    /// <summary>
+    /// Adds edges of unknown strength to declared queues that no code names. They may be used through an exchange or an
+    /// unresolved name.
+    /// </summary>
     private void DoubtUsers(Component broker, IEnumerable<DestinationCopies> queues, IEnumerable<Dependency> clients)
     {
         foreach (
@@ -140,7 +147,9 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
 
     private string ClusterOf(string id) => clusterByMember.GetValueOrDefault(id, id);
 
-    /// <summary>The destinations that a program names or makes, and whether it sends to them.</summary>
+    /// <summary>
+    /// Returns the destinations that a program names or creates, each mapped to whether the program sends to it.
+    /// </summary>
     private Dictionary<string, bool> UsedBy(string program, IEnumerable<CodeFinding> made, Component broker)
     {
         var messages = graph.ProgramOf(graph.Find(program)!)?.Messages ?? [];
@@ -174,7 +183,7 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
         var copies = Array.Find(layers, d => d.Copies is not null);
         var isQueue = broker.Technology == Server.RabbitMq.Product;
 
-        // A queue that names no type has that of its broker.
+        // A queue without an explicit type uses the broker's default type.
         if (
             made is not null
             && (copies is null || (copies.Name is null && (!isQueue || made.Properties.ContainsKey("queueType"))))
@@ -195,23 +204,19 @@ internal sealed class DestinationEdges(TargetGraph graph, IReadOnlyDictionary<st
             return null;
         }
 
-        // A topic that no file declares may have been made with other numbers than the defaults.
-        return (
-            copies with
-            {
-                Name = name,
-                At = layers[0].Name is null ? copies.At with { How = Certainty.Inferred } : copies.At,
-            },
-            isQueue
-                ? ClassicQueue(broker)
-                : new(
-                    WeaknessKind.TooFewCopies,
-                    count == 1
-                        ? $"Each partition of the topic is stored on only one node of '{broker.Name}'."
-                        : $"The topic accepts messages only while all {count} replicas are in sync.",
-                    TopicFix
-                )
-        );
+        // A topic that no file declares may have been created with settings other than the defaults.
+        var evidence = layers[0].Name is null ? copies.At with { How = Certainty.Inferred } : copies.At;
+        var destination = copies with { Name = name, At = evidence };
+        if (isQueue)
+        {
+            return (destination, ClassicQueue(broker));
+        }
+
+        var description =
+            count == 1
+                ? $"Each partition of the topic is stored on only one node of '{broker.Name}'."
+                : $"The topic accepts messages only while all {count} replicas are in sync.";
+        return (destination, new(WeaknessKind.TooFewCopies, description, TopicFix));
     }
 
     private string ComponentOf(Component broker, DestinationCopies copies)

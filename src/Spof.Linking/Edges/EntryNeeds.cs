@@ -1,6 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>What the entries of a program need of what its code can reach: a call that nothing leads to is no need, however it would fail.</summary>
+/// <summary>
+/// Derives the strength and phase of dependencies from the entry points of a program. A call that no entry point reaches is not a
+/// hard dependency.
+/// </summary>
 internal sealed class EntryNeeds
 {
     private readonly ProgramEntry[] _entries;
@@ -8,14 +11,16 @@ internal sealed class EntryNeeds
 
     public EntryNeeds(CodeProject program)
     {
-        // What a health page asks decides about restarts and traffic, not about an answer.
+        // The dependencies of a health endpoint affect restarts and routing, not responses.
         _entries = [.. program.Entries.Where(e => e.Kind != EntryKind.Health)];
         _needs = _entries
             .SelectMany(e => e.Needs, (e, n) => (Entry: e, Need: n))
             .ToLookup(n => n.Need.Dependency, StringComparer.Ordinal);
     }
 
-    /// <summary>The dependency as the program needs it, all its entries together; as the code alone shows it where no entry is known.</summary>
+    /// <summary>
+    /// Returns the dependency with the combined strength and phase of all entry points, or unchanged if no entry point is known.
+    /// </summary>
     public CodeDependency Apply(CodeDependency dependency)
     {
         if (_entries.Length == 0 || !dependency.AlternativeTo.IsEmpty)
@@ -54,7 +59,7 @@ internal sealed class EntryNeeds
         };
     }
 
-    /// <summary>How much a level says that the work needs what it asks for.</summary>
+    /// <summary>Converts an entry point's dependency level to an edge strength.</summary>
     public static Strength StrengthOf(NeedLevel level) =>
         level switch
         {
@@ -63,7 +68,7 @@ internal sealed class EntryNeeds
             _ => Strength.Soft,
         };
 
-    /// <summary>A library can use a store for sessions or identities, and an HTTP client of which the source shows no call.</summary>
+    /// <summary>Returns true if a library may use the dependency without a call in source, as with a session store.</summary>
     private static bool MayBeCalledByLibrary(CodeDependency dependency) =>
         !IsCalled(dependency) || (dependency.Strength == Strength.Unknown && dependency.Technology != Technology.Grpc);
 
@@ -79,7 +84,7 @@ internal sealed class EntryNeeds
                 Strength = Strength.Soft,
             };
 
-    /// <summary>True for what only calls in the code ask, so that nobody asks it where no entry leads to one.</summary>
+    /// <summary>Returns true for dependencies that only explicit calls use: HTTP, gRPC and Dapr.</summary>
     private static bool IsCalled(CodeDependency dependency) =>
         dependency.Technology is Technology.Http or Technology.Grpc || DaprEdges.IsCall(dependency);
 

@@ -2,29 +2,30 @@ using Spof.Text;
 
 namespace Spof.Linking;
 
-/// <summary>What is known of the code in a container.</summary>
-/// <param name="IsThere">False where no project was found that runs there: it may be in another language.</param>
-/// <param name="Understood">Name of the project when all of its calls were understood; else null.</param>
-/// <param name="Keys">Keys of the values that it is known to read.</param>
-/// <param name="Called">Ids of what it is known to call: how it needs them, the code shows.</param>
+/// <summary>Summarizes the analysis of the code that runs in a container.</summary>
+/// <param name="IsThere">False if no project was found for the container, which may run code in another language.</param>
+/// <param name="Understood">The name of the project if all its calls were resolved; otherwise, null.</param>
+/// <param name="Keys">The configuration keys that the code is known to read.</param>
+/// <param name="Called">The ids of the components that the code is known to call.</param>
 internal sealed record ReadCode(bool IsThere, string? Understood, IReadOnlySet<string> Keys, IReadOnlySet<string> Called)
 {
-    /// <summary>True where the address of each client that was found in it is known.</summary>
+    /// <summary>True if the address of every client found in the code is known.</summary>
     public bool HasAllAddresses { get; init; }
 }
 
 /// <summary>
-/// Hosts in environment values that no known code reads. A store, what a proxy forwards to and the only service that a program is told of are most
-/// likely needed (hard, inferred); of several services nobody can say which of them a program goes on without whose code was not read.
+/// Adds edges for hosts in environment variables that no analyzed code reads. A data store, a proxy's backend and a program's
+/// only configured service are inferred to be hard dependencies. With several services, the strength of each is unknown.
 /// </summary>
 internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, AddressLinker linker)
 {
     private readonly Dictionary<SourcePosition, int> _takers = TakersOf(graph.Declaration);
 
-    /// <param name="component">The component that the container is part of.</param>
-    /// <param name="workload">Its declaration.</param>
-    /// <param name="container">The container.</param>
-    /// <param name="code">What is known of its code.</param>
+    /// <summary>Adds an edge for each address in a container's environment variables that its code does not read.</summary>
+    /// <param name="component">The component that the container belongs to.</param>
+    /// <param name="workload">The declaration of the component.</param>
+    /// <param name="container">The container whose variables are linked.</param>
+    /// <param name="code">The summary of the container's code.</param>
     public void AddVariableEdges(Component component, WorkloadDeclaration workload, ContainerDeclaration container, ReadCode code)
     {
         var unread = new List<Dependency>();
@@ -53,7 +54,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         }
     }
 
-    /// <summary>Numbered variables that name members of one cluster are one list of hosts.</summary>
+    /// <summary>Merges the endpoints of numbered variables into one host list if they all name members of one cluster.</summary>
     private Setting WithItsList(Setting variable, WorkloadDeclaration workload, ContainerDeclaration container)
     {
         if (
@@ -76,7 +77,9 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             : variable;
     }
 
-    /// <summary>Adds the edge to the graph, or to the list where only code that was not read could say how strong it is.</summary>
+    /// <summary>
+    /// Adds a variable's edge to the graph, or to <paramref name="unread"/> if its strength depends on unread code.
+    /// </summary>
     private void AddVariableEdge(
         Component component,
         WorkloadDeclaration workload,
@@ -130,7 +133,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             return;
         }
 
-        // Who only asks whether another is well goes on when it is not.
+        // A workload that only monitors another one stays up when that one is down.
         isObserving |=
             linked.IsSoft
             || (code.IsThere && linked.Targets.All(id => graph.Find(id)!.Technology == ProductImages.Dashboard))
@@ -141,7 +144,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             && endpoints.All(e => replication.CoordinatorHosts.Contains(e.Host))
         )
         {
-            // The cluster has this edge already, and as what it is: without its coordinator it reads on but takes no writes.
+            // The cluster already has a more precise edge: without its coordinator, it serves reads but not writes.
             return;
         }
 
@@ -163,10 +166,12 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         doubt ??= isUnread
             ? $"the code of '{component.Name}' was not read, so it is unknown whether it requires the host in '{variable.Key}'"
             : null;
-        var strength =
-            isObserving ? Strength.Soft
-            : doubt is null ? Strength.Hard
-            : Strength.Unknown;
+        var strength = (isObserving, doubt) switch
+        {
+            (true, _) => Strength.Soft,
+            (_, null) => Strength.Hard,
+            _ => Strength.Unknown,
+        };
         var dependency = new Dependency
         {
             From = component.Id,
@@ -186,14 +191,14 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
         }
     }
 
-    /// <summary>True for a word that can only be a name: nothing to listen on, no number and no switch.</summary>
+    /// <summary>Returns true if the word can only be a host name, not a bind address, a number or a Boolean.</summary>
     private static bool IsHostName(string word) =>
         word.Length > 1
         && char.IsAsciiLetter(word[0])
         && word.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.')
         && !bool.TryParse(word, out _);
 
-    /// <summary>Why the value alone does not show that the workload needs the host; null when it does.</summary>
+    /// <summary>Returns the reason why the variable alone does not prove a hard dependency, or null if it does.</summary>
     private string? Doubt(Setting variable, LinkedAddress linked)
     {
         if (linked.Targets.All(IsPlainPublicName))
@@ -207,7 +212,10 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
             : null;
     }
 
-    /// <summary>By what answers, also where several share the name, else by the address: a balancer may stand in front of the store.</summary>
+    /// <summary>
+    /// Returns true if an address points to a data store. Also checks the port and database name, because a load balancer may
+    /// hide it.
+    /// </summary>
     private bool LeadsToStore(ImmutableArray<EndpointAddress> endpoints, LinkedAddress linked) =>
         endpoints.Any(e => e.Database is not null || (e.Port is { } port && ComponentKinds.OfPort(port) is not null))
         || linked.Targets.Any(t =>
@@ -217,7 +225,7 @@ internal sealed class EnvironmentEdges(TargetGraph graph, HostResolver hosts, Ad
 
     private bool IsStore(string id) => graph.Find(id)!.Kind.IsStore();
 
-    /// <summary>For each place where a value of a list stands, how many workloads take the list over.</summary>
+    /// <summary>Counts the workloads that import each entry of a shared variable list, by the entry's source position.</summary>
     private static Dictionary<SourcePosition, int> TakersOf(TargetDeclaration declaration)
     {
         var takers = new Dictionary<SourcePosition, int>();

@@ -1,13 +1,16 @@
 namespace Spof.Linking;
 
-/// <summary>A consumer has no work without those who send it some. Only the names of queues, topics and messages show who they are.</summary>
+/// <summary>Links message consumers to their producers by matching the names of queues, topics and message types.</summary>
 internal static class EventEdges
 {
-    /// <summary>One sender is enough; where anything that it takes comes from nobody who is known, none is needed.</summary>
-    /// <param name="graph">The target.</param>
-    /// <param name="entryPoints">Its entry points.</param>
-    /// <param name="messagesOf">What a component sends and takes.</param>
-    /// <param name="canMeet">False for a consumer and a sender, by their ids, that are known to use different brokers.</param>
+    /// <summary>
+    /// Adds an edge from each consumer to its producers, any one of which is sufficient. Adds no edge if one of the consumed
+    /// messages has no known producer.
+    /// </summary>
+    /// <param name="graph">The graph of the deployment target.</param>
+    /// <param name="entryPoints">The entry points of the target.</param>
+    /// <param name="messagesOf">Returns the messages that a component sends and receives.</param>
+    /// <param name="canMeet">Takes a consumer id and a producer id, and returns false if they use different brokers.</param>
     public static void AddEventEdges(
         TargetGraph graph,
         IEnumerable<EntryPoint> entryPoints,

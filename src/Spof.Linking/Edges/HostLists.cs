@@ -3,8 +3,8 @@ using Spof.Libraries;
 namespace Spof.Linking;
 
 /// <summary>
-/// What a list of hosts is worth. Some clients ask the next host only where the first refuses: while it is off or silent, every attempt fails. Which of
-/// these a loss is, nothing here shows, so that such a host may be needed although others stand beside it.
+/// Adjusts edges for clients that do not fail over reliably across a list of hosts. Some clients try the next host only if the
+/// first refuses the connection, so a host that is off or unresponsive fails every attempt.
 /// </summary>
 internal static class HostLists
 {
@@ -14,7 +14,11 @@ internal static class HostLists
         new("Add a retry handler before 'AddServiceDiscovery'.", "Disable retries for methods that are not idempotent.")
     );
 
-    /// <summary>Run with Microsoft.Extensions.ServiceDiscovery 11.0.1: with one of two endpoints dead every second call fails, and under a retry budget every second one of a busy client.</summary>
+    /// <summary>Makes every endpoint required if service discovery uses round-robin without retries.</summary>
+    /// <remarks>
+    /// Measured with Microsoft.Extensions.ServiceDiscovery 11.0.1: with one of two endpoints down, every second call fails. With
+    /// a retry budget, the same happens to a busy client.
+    /// </remarks>
     public static LinkedDependency InTurnWithoutRetry(LinkedDependency linked) =>
         linked
             is {
@@ -32,6 +36,9 @@ internal static class HostLists
             }
             : linked;
 
+    /// <summary>
+    /// Returns an edge of unknown strength for each listed host that the client may fail to skip when it is down.
+    /// </summary>
     public static IEnumerable<Dependency> HostsNotPassedOver(LinkedDependency linked)
     {
         if (
@@ -66,7 +73,7 @@ internal static class HostLists
             return [];
         }
 
-        // In any other order than that of the list, each host is the first one now and then.
+        // Unless the client keeps the order of the list, any host can be tried first.
         var first = linked.Setting?.Options.Contains("loadBalance=failover") == true ? targets[..1] : targets;
         var doubt = new Unknown(
             Unknown.Strength,

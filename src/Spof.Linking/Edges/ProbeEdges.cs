@@ -1,6 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>What the page of a probe asks, the whole program needs: all instances fail the probe together, and then none gets a request.</summary>
+/// <summary>
+/// Adds the dependencies of health probes. If a probed dependency fails, all instances fail the probe together, so the whole
+/// program requires it.
+/// </summary>
 internal static class ProbeEdges
 {
     private static readonly Remedy LivenessFix = new(
@@ -13,7 +16,7 @@ internal static class ProbeEdges
         "Requests that need the dependency then reach the instances and must fail fast."
     );
 
-    /// <summary>After the edges of the program's code.</summary>
+    /// <summary>Adds the edges for a container's probes. Must be called after the edges found in code are added.</summary>
     public static void AddProbeEdges(TargetGraph graph, Component component, ContainerDeclaration container)
     {
         if (graph.ProgramOf(component) is not { } program)
@@ -66,69 +69,62 @@ internal static class ProbeEdges
         probed.DistinctBy(d => d.Targets[0]).ToList().ForEach(graph.AddDependency);
     }
 
-    /// <summary>The page of that path; else a health page below a path base; else, in doubt, those whose path the code does not show.</summary>
+    /// <summary>
+    /// Returns the endpoints that a probe calls. Tries an exact path match, then a health endpoint under a path base, then the
+    /// health endpoints whose path is unresolved.
+    /// </summary>
     private static IEnumerable<ProgramEntry> PagesOf(ProbeDeclaration probe, CodeProject program)
     {
-        var health = program.Entries.Where(page => page.Kind == EntryKind.Health);
-        IEnumerable<ProgramEntry>[] ways =
-        [
-            program.Entries.Where(page => probe.Path.Equals(PathOf(page), StringComparison.OrdinalIgnoreCase)),
-            health
-                .Where(page =>
-                    PathOf(page) is { Length: > 1 } path && probe.Path.EndsWith(path, StringComparison.OrdinalIgnoreCase)
-                )
-                .OrderBy(page => page.Name.Length)
-                .TakeLast(1)
-                .Select(page =>
-                    page with
-                    {
-                        Needs =
-                        [
-                            .. page.Needs.Select(n =>
-                                n with
-                                {
-                                    Chain = [.. n.Chain.Select((hop, i) => i == 0 ? hop with { How = Certainty.Inferred } : hop)],
-                                }
-                            ),
-                        ],
-                    }
-                ),
-            health
-                .Where(page => page.Name.Contains('{'))
-                .Select(page =>
-                    page with
-                    {
-                        Needs =
-                        [
-                            .. page.Needs.Select(n =>
-                                n.Level == NeedLevel.Hard
-                                    ? n with
-                                    {
-                                        Level = NeedLevel.Unknown,
-                                        Reason = "the code does not show the path of its health check endpoint",
-                                    }
-                                    : n
-                            ),
-                        ],
-                    }
-                ),
-        ];
-        return Array.Find(ways, pages => pages.Any()) ?? [];
+        var healthEndpoints = program.Entries.Where(entry => entry.Kind == EntryKind.Health);
+        var exactMatches = program.Entries.Where(entry => probe.Path.Equals(PathOf(entry), StringComparison.OrdinalIgnoreCase));
+        var pathBaseMatches = healthEndpoints
+            .Where(entry =>
+                PathOf(entry) is { Length: > 1 } path && probe.Path.EndsWith(path, StringComparison.OrdinalIgnoreCase)
+            )
+            .OrderBy(entry => entry.Name.Length)
+            .TakeLast(1)
+            .Select(entry => entry with { Needs = [.. entry.Needs.Select(MarkAsInferred)] });
+        var unresolvedPaths = healthEndpoints
+            .Where(entry => entry.Name.Contains('{'))
+            .Select(entry => entry with { Needs = [.. entry.Needs.Select(DowngradeHardToUnknown)] });
+        IEnumerable<ProgramEntry>[] candidates = [exactMatches, pathBaseMatches, unresolvedPaths];
+        return Array.Find(candidates, entries => entries.Any()) ?? [];
     }
+
+    private static EntryNeed MarkAsInferred(EntryNeed need) =>
+        need with
+        {
+            Chain = [.. need.Chain.Select((hop, i) => i == 0 ? hop with { How = Certainty.Inferred } : hop)],
+        };
+
+    private static EntryNeed DowngradeHardToUnknown(EntryNeed need) =>
+        need.Level == NeedLevel.Hard
+            ? need with
+            {
+                Level = NeedLevel.Unknown,
+                Reason = "the code does not show the path of its health check endpoint",
+            }
+            : need;
 
     private static string? PathOf(ProgramEntry page) => page.Name.Split(' ', 2) is ["GET" or "ANY", var path] ? path : null;
 
-    private static Weakness WeaknessOf(ProbeDeclaration probe, string program, string asked, bool isOptional) =>
-        probe.IsLiveness
-            ? new(
+    private static Weakness WeaknessOf(ProbeDeclaration probe, string program, string asked, bool isOptional)
+    {
+        if (probe.IsLiveness)
+        {
+            return new(
                 WeaknessKind.Liveness,
                 $"The liveness probe of '{program}' calls {probe.Path}, which checks '{asked}'. If that is unavailable, all instances restart repeatedly.",
                 LivenessFix
-            )
-            : new(
-                isOptional ? WeaknessKind.ReadinessOfOptional : WeaknessKind.ReadinessOfSome,
-                $"The readiness probe of '{program}' calls {probe.Path}, which checks '{asked}'. If that fails, no instance gets requests, although "
-                    + (isOptional ? "no route requires it." : "only some routes require it."),
-                ReadinessFix
             );
+        }
+
+        var kind = isOptional ? WeaknessKind.ReadinessOfOptional : WeaknessKind.ReadinessOfSome;
+        return new(
+            kind,
+            $"The readiness probe of '{program}' calls {probe.Path}, which checks '{asked}'. If that fails, no instance gets requests, although "
+                + (isOptional ? "no route requires it." : "only some routes require it."),
+            ReadinessFix
+        );
+    }
 }

@@ -1,11 +1,11 @@
 namespace Spof.Linking;
 
-/// <summary>Who calls a proxy inside of the system needs what that forwards to.</summary>
+/// <summary>Makes the callers of an internal proxy depend on the backends that it forwards to.</summary>
 internal static class ProxiedCalls
 {
     /// <summary>
-    /// Adds the dependencies behind each called proxy. A call requires the route that its path selects, or the only backend of the
-    /// proxy. Any other call may need each route.
+    /// Adds the dependencies behind each called proxy. A call requires the route that its path selects, or the only backend of
+    /// the proxy. Any other call may need each route.
     /// </summary>
     public static void AddProxiedCalls(TargetGraph graph)
     {
@@ -53,10 +53,11 @@ internal static class ProxiedCalls
         phase = later.Length == 0 ? phase & Phase.Startup : phase;
         var isSoft =
             phase == 0 || requests.All(r => r.Kind == EntryKind.Health || EntryNeeds.StrengthOf(r.Need.Level) == Strength.Soft);
+        var strength = isSoft ? Strength.Soft : call.Strength;
         return call with
         {
             Targets = [FindOnlyProgram(graph, route) ?? route.Id],
-            Strength = isSoft ? Strength.Soft : call.Strength,
+            Strength = strength,
             Phase = phase == 0 ? call.Phase : phase,
             ForwardedRoutes = MapRoutes(requests),
             Evidence = call.Evidence.Add(route.At),
@@ -64,8 +65,8 @@ internal static class ProxiedCalls
     }
 
     /// <summary>
-    /// Returns the analyzed program behind a route that only forwards; otherwise, null. The route depends on all endpoints of that
-    /// program, but a direct dependency can be narrowed to the called endpoint.
+    /// Returns the analyzed program behind a route that only forwards; otherwise, null. The route depends on all endpoints of
+    /// that program, but a direct dependency can be narrowed to the called endpoint.
     /// </summary>
     private static string? FindOnlyProgram(TargetGraph graph, RouteDeclaration route)
     {
@@ -85,7 +86,7 @@ internal static class ProxiedCalls
 
     private sealed record Request(EntryKind Kind, EntryNeed Need, ProxyRouteMatch? Match);
 
-    /// <summary>The ways through each proxy that differ in where they lead.</summary>
+    /// <summary>Returns the internal routes that have distinct backends, by proxy id.</summary>
     public static ILookup<string, ServedPart> RoutesByProxy(TargetGraph graph) =>
         (
             from route in graph.Declaration.Routes
@@ -101,7 +102,9 @@ internal static class ProxiedCalls
             )
         ).ToLookup(way => way.NodeId, StringComparer.Ordinal);
 
-    /// <summary>What a call to a proxy needs of one way through it.</summary>
+    /// <summary>
+    /// Redirects a call to one route of a proxy. The strength becomes unknown if the call may take another route.
+    /// </summary>
     public static Dependency Along(ServedPart way, Dependency call, string proxy) =>
         way.IsCertain
             ? call with

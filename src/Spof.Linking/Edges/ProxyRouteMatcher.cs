@@ -1,6 +1,6 @@
 namespace Spof.Linking;
 
-/// <summary>The route of a proxy that handles a call.</summary>
+/// <summary>Represents the proxy route that handles a call.</summary>
 /// <param name="Route">The route of the proxy.</param>
 /// <param name="Forwarded">The method and path that the backend receives, such as <c>GET /products/{id}</c>.</param>
 internal sealed record ProxyRouteMatch(RouteDeclaration Route, string Forwarded);

@@ -1,14 +1,14 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// An identity provider is configured with the addresses of its clients, as the redirect URIs of OpenID Connect. It sends browsers
-/// there and does not call them to serve a request.
+/// An identity provider is configured with the addresses of its clients, as the redirect URIs of OpenID Connect. It sends
+/// browsers there and does not call them to serve a request.
 /// </summary>
 internal static class RedirectAddresses
 {
     /// <summary>Removes the edges from an identity provider to its clients that only an environment variable suggests.</summary>
-    /// <param name="graph">The target, before its programs are divided into routes.</param>
-    /// <param name="code">All projects.</param>
+    /// <param name="graph">The graph of the deployment target, before its programs are split into route groups.</param>
+    /// <param name="code">The model of all projects.</param>
     public static void RemoveEdges(TargetGraph graph, CodeModel code)
     {
         var signIns = code
@@ -26,7 +26,7 @@ internal static class RedirectAddresses
         }
     }
 
-    /// <summary>A client is a program that is itself configured with the address of the provider.</summary>
+    /// <summary>Returns true if an edge points to a client, that is, a program that itself depends on the provider.</summary>
     private static bool IsRedirect(TargetGraph graph, Dependency edge) =>
         edge is { Strength: Strength.Unknown, Phase: Phase.Request, Code.IsEmpty: true, Targets: [var client] }
         && graph.Find(client) is { Projects.IsEmpty: false }

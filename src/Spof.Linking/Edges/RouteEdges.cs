@@ -1,9 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>Makes each route a component that stops when its proxy or what answers behind it does.</summary>
+/// <summary>Models each route as a component that is down when its proxy or its backends are down.</summary>
 internal static class RouteEdges
 {
-    /// <summary>Before the edges of the code, which may call a route by its public host.</summary>
+    /// <summary>Adds a component for each route. Must run before code is linked, because code may call a route by host.</summary>
     public static void AddRoutes(TargetGraph graph)
     {
         foreach (var route in graph.Declaration.Routes.Where(r => graph.Find(r.Id) is null))
@@ -59,8 +59,11 @@ internal static class RouteEdges
         {
             var evidence = linked.Select(b => Resolved(b.Backend.At)).ToImmutableArray();
 
-            // A proxy that never turns away from a member of a cluster needs that member.
+            // A proxy that never fails over from a cluster member requires that member.
             var clustered = route.Weakness?.Kind == WeaknessKind.NoFailover ? targets : linker.Clustered(targets);
+            var hasNothingToFailOverTo =
+                route is { Backends.Length: 1, Weakness.Kind: WeaknessKind.PartialFailover } && !AreReplicas(graph, targets);
+            var weakness = hasNothingToFailOverTo ? null : route.Weakness;
             graph.AddDependency(
                 new Dependency
                 {
@@ -69,17 +72,13 @@ internal static class RouteEdges
                     Needed = route.IsSplit ? clustered.Length : 1,
                     Strength = Strength.Hard,
                     Client = route.Client ?? new Resilience(),
-                    Weakness =
-                        route is { Backends.Length: 1, Weakness.Kind: WeaknessKind.PartialFailover }
-                        && !AreReplicas(graph, targets)
-                            ? null
-                            : route.Weakness,
+                    Weakness = weakness,
                     Evidence = evidence,
                 }
             );
         }
 
-        // The name of a container goes with it; that of a Service of Kubernetes stays.
+        // In Compose, a DNS name disappears with its container. The name of a Kubernetes Service remains.
         if (graph.Declaration.Kind == TargetKind.Compose && route.ViaWorkloadId is { } via && graph.Find(via) is { } proxy)
         {
             foreach (
@@ -108,17 +107,20 @@ internal static class RouteEdges
         }
     }
 
-    /// <summary>Behind the one name of a service of Compose the proxy chooses among its containers. In a cluster the platform does.</summary>
+    /// <summary>
+    /// Returns true if the proxy itself chooses among the replicas of a Compose service. In a cluster, the platform chooses.
+    /// </summary>
     private static bool AreReplicas(TargetGraph graph, ImmutableArray<string> targets) =>
         graph.Declaration.Kind == TargetKind.Compose && graph.Find(targets[0])?.Instances.Min > 1;
 
     private static Evidence Resolved(Evidence at) => at.How == Certainty.Inferred ? at : at with { How = Certainty.Resolved };
 
-    /// <summary>Name of a route: who forwards, and what.</summary>
+    /// <summary>Formats the display name of a route from its proxy, host and path.</summary>
     public static string NameOf(TargetGraph graph, RouteDeclaration route)
     {
         var proxy = route.ViaWorkloadId is { } via ? graph.Find(via)?.Name : null;
-        var place = (route.Host ?? "") + (route.Path ?? (route.ListenPort is { } port ? ":" + port : ""));
+        var portSuffix = route.ListenPort is { } port ? ":" + port : "";
+        var place = (route.Host ?? "") + (route.Path ?? portSuffix);
         var owner = proxy ?? route.Id.Split('#')[0].Split('/')[^1];
         return place.Length == 0 ? owner : $"{owner} {place}";
     }

@@ -1,6 +1,8 @@
 namespace Spof.Linking;
 
-/// <summary>Start order as declared. <c>depends_on</c> alone does not say that the caller fails: its strength is unknown.</summary>
+/// <summary>
+/// Adds edges for the declared startup order. Their strength is unknown: <c>depends_on</c> only orders startup.
+/// </summary>
 internal static class StartEdges
 {
     public static void AddStartEdges(TargetGraph graph)

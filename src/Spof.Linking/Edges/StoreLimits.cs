@@ -3,13 +3,14 @@ using Spof.Libraries;
 namespace Spof.Linking;
 
 /// <summary>
-/// How long a command of a database or cache may take: what the code says, else the connection string, else what the client library documents as
-/// its default.
+/// Resolves the command timeout of a database or cache client from the code, then the connection string, then the client
+/// library's documented default.
 /// </summary>
 internal static class StoreLimits
 {
-    /// <param name="dependency">What the code shows.</param>
-    /// <param name="setting">The connection string that it reads; null where the address stands in the code.</param>
+    /// <summary>Returns the client's resilience settings with its effective command timeout.</summary>
+    /// <param name="dependency">The dependency found in code.</param>
+    /// <param name="setting">The connection string that it reads, or null if the address is hard-coded.</param>
     public static Resilience LimitsFromSettings(CodeDependency dependency, Setting? setting)
     {
         var client = dependency.Resilience;
@@ -28,26 +29,28 @@ internal static class StoreLimits
             return client with { HasTimeout = false, TimeoutSeconds = null, IsUnlimited = true, Evidence = WithSetting() };
         }
 
-        // Npgsql reports a timeout as transient, so that EF Core repeats it. The strategies of SQL Server leave timeouts out, and those of MySQL may.
+        // Npgsql reports a timeout as transient, so EF Core retries it. The SQL Server strategies do not, and the MySQL ones may
+        // not.
         var repeats = dependency.Technology == Technology.PostgreSql && client.HasRetry == true;
+        var totalSeconds = repeats ? (client.Retries + 1) * seconds : seconds;
         return client with
         {
             HasTimeout = true,
             TimeoutSeconds = seconds,
-            TotalSeconds = repeats ? (client.Retries + 1) * seconds : seconds,
+            TotalSeconds = totalSeconds,
             DefaultLimit = stated is null ? standard.Name : null,
             Evidence = WithSetting(),
         };
 
-        System.Collections.Immutable.ImmutableArray<Evidence> WithSetting() =>
-            client.TimeoutSeconds is null && setting?.CommandSeconds is { } written && !setting.Evidence.IsEmpty
-                ? client.Evidence.Add(
-                    setting.Evidence[^1] with
-                    {
-                        Layer = EvidenceLayer.Config,
-                        Text = written == 0 ? "no command timeout" : FormattableString.Invariant($"command timeout {written} s"),
-                    }
-                )
-                : client.Evidence;
+        ImmutableArray<Evidence> WithSetting()
+        {
+            if (client.TimeoutSeconds is not null || setting?.CommandSeconds is not { } written || setting.Evidence.IsEmpty)
+            {
+                return client.Evidence;
+            }
+
+            var text = written == 0 ? "no command timeout" : FormattableString.Invariant($"command timeout {written} s");
+            return client.Evidence.Add(setting.Evidence[^1] with { Layer = EvidenceLayer.Config, Text = text });
+        }
     }
 }

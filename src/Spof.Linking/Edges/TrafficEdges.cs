@@ -1,6 +1,6 @@
 namespace Spof.Linking;
 
-/// <summary>Allowed traffic is a hint of a dependency where nothing else shows one: inferred, strength unknown.</summary>
+/// <summary>Infers a dependency of unknown strength from explicitly allowed traffic, if no other edge covers it.</summary>
 internal static class TrafficEdges
 {
     public static void AddTrafficEdges(TargetGraph graph)
@@ -36,7 +36,7 @@ internal static class TrafficEdges
         }
     }
 
-    /// <summary>Who is already known to call whom, also through a name that several answer to and through the routes of a proxy.</summary>
+    /// <summary>Returns the known caller and callee pairs, including calls through shared names and proxy routes.</summary>
     private static HashSet<(string From, string To)> Shown(TargetGraph graph)
     {
         var shown = new HashSet<(string, string)>();

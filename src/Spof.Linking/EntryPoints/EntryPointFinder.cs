@@ -1,9 +1,12 @@
 namespace Spof.Linking;
 
-/// <summary>Finds what must not stop: what callers outside can reach, then consumers and jobs, else the roots of the graph.</summary>
+/// <summary>
+/// Finds the entry points of a target: publicly reachable components (or the graph's roots if there are none), consumers and
+/// jobs.
+/// </summary>
 internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<string, CodeProject> projects, OwnEndpoints own)
 {
-    /// <summary>Of consumers and jobs.</summary>
+    /// <summary>The criticality tier of consumers and jobs.</summary>
     public const int TierOfWork = 2;
 
     private static readonly string[] HealthPageWords = ["status", "health", "watchdog", "monitor"];
@@ -54,14 +57,14 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
 
         if (exposure.Kind == ExposureKind.PublishedPort && target.Kind != ComponentKind.Route)
         {
-            // Its routes are exposed by themselves: on this port the workload answers on its own.
+            // The workload's routes are exposed separately. On this port, the workload serves its own endpoints.
             yield return Entry(exposure.Id, graph.Find(own.IdOfOwnEndpoints(target.Id))!, kind, exposure.At);
             yield break;
         }
 
         if (_chains.HasPublicRoutes(target))
         {
-            // The door of an ingress controller: its routes are entry points themselves.
+            // This is the public address of an ingress controller, whose routes are separate entry points.
             yield break;
         }
 
@@ -70,7 +73,7 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
             var id = exposure.Id;
             if (answering.Id.IndexOf('#', StringComparison.Ordinal) is >= 0 and var place)
             {
-                // A route is known by the object that exposes it and by its place there.
+                // A route's id consists of the object that exposes it and the route's position in that object.
                 id = exposure.Id.Split('#')[0] + answering.Id[place..];
                 graph.AddAlias(id, answering.Id);
             }
@@ -85,8 +88,8 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
     }
 
     /// <summary>
-    /// A port that is open on each node, of a service that is called from behind a load balancer or an ingress, is most often there for those who
-    /// look for errors: users see the caller.
+    /// Lowers the tier of node ports whose service is also reached through a load balancer or an ingress. Such a port is usually
+    /// for debugging, and users call the public entry point.
     /// </summary>
     private void LowerInnerPorts(Dictionary<string, EntryPoint> found)
     {
@@ -101,7 +104,7 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
         }
     }
 
-    // A name that several workloads answer to is what they are.
+    // A name that several workloads share counts as a store if all of them are stores.
     private bool IsStore(Component target) =>
         target.Kind.IsStore()
         || (target.Kind == ComponentKind.Route && _names.Contains(target.Id) && Behind(target).All(c => c.Kind.IsStore()));
@@ -113,14 +116,21 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
             Name = component.Name,
             Kind = kind,
             ComponentId = component.Id,
-            Tier =
-                IsForOperators(component) ? 3
-                : kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? TierOfWork
-                : 1,
+            Tier = GetTier(component, kind),
             Evidence = [at],
         };
 
-    /// <summary>True for a tool of those who run the system, for the way to one, and for the program that brings a database up to date.</summary>
+    private int GetTier(Component component, EntryPointKind kind)
+    {
+        if (IsForOperators(component))
+        {
+            return 3;
+        }
+
+        return kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob ? TierOfWork : 1;
+    }
+
+    /// <summary>Returns true for an operations tool, a route to such a tool, or a database migrator.</summary>
     private bool IsForOperators(Component component) =>
         component.Kind == ComponentKind.Route
             ? Behind(component).Where(c => c.Kind is not (ComponentKind.Gateway or ComponentKind.LoadBalancer)).ToArray()
@@ -130,7 +140,10 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
 
     private bool IsTool(Component component) => ComponentKinds.IsForOperators(component) || ShowsHealth(component);
 
-    /// <summary>True for a program that is called after the page of health checks which it is set up to show, and whose routes need nothing.</summary>
+    /// <summary>
+    /// Returns true for a program that is named like a health dashboard, configures HealthChecksUI and has only soft
+    /// dependencies.
+    /// </summary>
     private bool ShowsHealth(Component component) =>
         graph.ProgramOf(component) is { } program
         && Array.Exists(HealthPageWords, word => program.AssemblyName.Contains(word, StringComparison.OrdinalIgnoreCase))
@@ -147,7 +160,9 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
         && NameLikeness.Core(project.AssemblyName).TrimEnd('s') is var name
         && (name.EndsWith("migrator", StringComparison.Ordinal) || name.EndsWith("migration", StringComparison.Ordinal));
 
-    /// <summary>Consumers and scheduled jobs that nothing public leads to stop silently; they are asked about on a lower tier.</summary>
+    /// <summary>
+    /// Adds the consumers and scheduled jobs that no public entry point reaches, as entry points of a lower tier.
+    /// </summary>
     private void AddBackground(HashSet<string> reached, Dictionary<string, EntryPoint> found)
     {
         foreach (var workload in graph.Declaration.Workloads)
@@ -163,20 +178,22 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
                 || graph.ProgramOf(component)?.Entries.Any(e => e.Kind == EntryKind.Consumer) == true;
             if (workload.Role == WorkloadRole.ScheduledJob || isConsumer)
             {
-                // Only its code shows that a function app takes requests.
+                // Only the code of a function app shows whether it serves requests.
                 var isCalled =
                     workload.Cloud is not null
                     && graph.ProgramOf(component) is { Kind: ProjectKind.Worker } program
                     && program.Entries.Any(e => e.Kind == EntryKind.Route);
-                var kind =
-                    isCalled ? EntryPointKind.LoadBalancer
-                    : isConsumer && workload.Role == WorkloadRole.Service ? EntryPointKind.Consumer
-                    : EntryPointKind.ScheduledJob;
+                var kind = (isCalled, isConsumer, workload.Role) switch
+                {
+                    (true, _, _) => EntryPointKind.LoadBalancer,
+                    (_, true, WorkloadRole.Service) => EntryPointKind.Consumer,
+                    _ => EntryPointKind.ScheduledJob,
+                };
                 found.TryAdd(component.Id, Entry(component.Id, component, kind, workload.At));
             }
         }
 
-        // Where no manifest deploys them, the projects themselves are the consumers.
+        // If no manifest deploys a consumer project, the project itself is the entry point.
         foreach (
             var component in graph.Components.Where(c => c.Projects.Contains(c.Id) && IsConsumer(c) && !reached.Contains(c.Id))
         )
@@ -191,15 +208,14 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
             && (project.Kind == ProjectKind.Worker || WorksAside(graph.ProgramOf(component) ?? project))
         );
 
-    /// <summary>True for a web project that takes messages or does jobs, and answers nobody but a probe.</summary>
+    /// <summary>Returns true if a project processes messages or runs jobs, and serves no requests except health checks.</summary>
     private static bool WorksAside(CodeProject project) =>
         project.Entries.Any(e => e.Kind is EntryKind.Consumer or EntryKind.Job or EntryKind.Background)
         && !project.Entries.Any(e => e.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod);
 
     /// <summary>
-    /// What nothing else needs: routes and callers, and the members of a cycle that nothing outside of it needs; the agents on each node
-    /// that nobody calls only where there is nothing else, stores only where there is nothing but stores and the names that lead to them: no
-    /// manifest, and no program in the code that runs elsewhere.
+    /// Adds the components that have no callers, including cycles with no outside caller. Uses DaemonSets only if there is no
+    /// other root, and stores only if all roots are stores and the code contains no web or worker project.
     /// </summary>
     private void AddRoots(Dictionary<string, EntryPoint> found)
     {
@@ -223,11 +239,8 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
         var callers = roots.Where(c => !c.Kind.IsStore() && !LeadsToStores(c)).ToArray();
         var services = callers.Where(c => !agents.Contains(c.Id)).ToArray();
         var stores = projects.Values.Any(p => p.Kind is ProjectKind.Web or ProjectKind.Worker) ? [] : roots;
-        foreach (
-            var component in services.Length > 0 ? services
-            : callers.Length > 0 ? callers
-            : stores
-        )
+        var preferredRoots = services.Length > 0 ? services : callers;
+        foreach (var component in preferredRoots.Length > 0 ? preferredRoots : stores)
         {
             found.TryAdd(
                 component.Id,
@@ -236,7 +249,7 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
         }
     }
 
-    /// <summary>Members of a cycle that fail without each other stop together: the one with the smallest id speaks for all of them.</summary>
+    /// <summary>Returns one representative, the smallest id, of each set of components that require each other.</summary>
     private IEnumerable<Component> OnePerFate(Component[] group)
     {
         if (group.Length < 2)
@@ -269,7 +282,7 @@ internal sealed class EntryPointFinder(TargetGraph graph, IReadOnlyDictionary<st
         return speakers;
     }
 
-    /// <summary>In a cycle, a route speaks for what it joins: callers reach the others through it.</summary>
+    /// <summary>Removes the backends of a cycle's routes, because callers reach them through those routes.</summary>
     private IEnumerable<Component> WithoutBackends(IReadOnlyList<Component> group)
     {
         var behind = group

@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// What proxies answer themselves beside what they forward. Where the code of a gateway needs something for such requests alone, they get a
-/// component of their own, so that the routes do not stop with it.
+/// Models the endpoints that a proxy serves itself. If only those endpoints have a dependency, they become a separate component,
+/// so that the forwarded routes do not fail with it.
 /// </summary>
 internal sealed class OwnEndpoints
 {
@@ -12,8 +12,9 @@ internal sealed class OwnEndpoints
     private readonly ILookup<string?, int> _ports;
     private readonly HashSet<string> _inCode;
 
-    /// <param name="graph">The target; gateways in it are taken apart.</param>
-    /// <param name="projects">Projects by id.</param>
+    /// <summary>Splits the own endpoints of each proxy into a separate component where needed.</summary>
+    /// <param name="graph">The graph of the deployment target, which is modified.</param>
+    /// <param name="projects">The projects by id.</param>
     public OwnEndpoints(TargetGraph graph, IReadOnlyDictionary<string, CodeProject> projects)
     {
         _graph = graph;
@@ -37,27 +38,37 @@ internal sealed class OwnEndpoints
         }
     }
 
-    /// <param name="proxyId">The proxy.</param>
-    /// <param name="ports">Ports of its container; null for any.</param>
-    /// <returns>True when it answers some requests to them itself.</returns>
+    /// <summary>Returns true if a proxy serves some requests itself on the given ports.</summary>
+    /// <param name="proxyId">The id of the proxy.</param>
+    /// <param name="ports">The container ports, or null for any port.</param>
     public bool Answer(string proxyId, IReadOnlySet<int>? ports) =>
         _inCode.Contains(proxyId) || _ports[proxyId].Any(p => ports?.Contains(p) != false);
 
-    /// <summary>The component that stops when what the workload answers itself does.</summary>
+    /// <summary>
+    /// Returns the id of the component for a workload's own endpoints, or the workload id if they are not separate.
+    /// </summary>
     public string IdOfOwnEndpoints(string workloadId) => _graph.Find(workloadId + Place)?.Id ?? workloadId;
 
-    /// <summary>What the code behind a proxy's route answers beside it; null for nothing.</summary>
-    public Component? Beside(string routeId) =>
-        _graph.Declaration.Routes.FirstOrDefault(r => r.Id == routeId)?.ViaWorkloadId is { } via
-        && _graph.Find(via) is { } proxy
-        && _inCode.Contains(proxy.Id)
-            ? _graph.Find(IdOfOwnEndpoints(proxy.Id))
-            : null;
+    /// <summary>
+    /// Returns the component for the endpoints that a route's proxy implements in code, or null if there are none.
+    /// </summary>
+    public Component? Beside(string routeId)
+    {
+        var proxyId = _graph.Declaration.Routes.FirstOrDefault(r => r.Id == routeId)?.ViaWorkloadId;
+        if (proxyId is null || _graph.Find(proxyId) is not { } proxy || !_inCode.Contains(proxy.Id))
+        {
+            return null;
+        }
 
-    /// <summary>The workload whose own endpoints the component is; else the component itself.</summary>
+        return _graph.Find(IdOfOwnEndpoints(proxy.Id));
+    }
+
+    /// <summary>Returns the workload id for the id of an own-endpoints component. Returns any other id unchanged.</summary>
     public static string WorkloadOf(string id) => id.EndsWith(Place, StringComparison.Ordinal) ? id[..^Place.Length] : id;
 
-    /// <summary>Returns true if the endpoints of the workload have a component of their own, which holds their dependencies.</summary>
+    /// <summary>
+    /// Returns true if the endpoints of the workload have a component of their own, which holds their dependencies.
+    /// </summary>
     public static bool AreSeparate(TargetGraph graph, string workloadId) => graph.Find(workloadId + Place) is not null;
 
     private void TakeApart(Component proxy)
@@ -84,21 +95,16 @@ internal sealed class OwnEndpoints
             }
         );
         _graph.ReplaceDependencies(d =>
-            d.From == proxy.Id && IsMoved(d)
-                ? d.Phase == Phase.Request
-                    ? null
-                    : d with
-                    {
-                        Phase = d.Phase & ~Phase.Request,
-                    }
-                // Who calls the gateway by its name may mean any of its endpoints.
-                : d.Targets.Contains(proxy.Id) && !routes.Contains(d.From)
-                    ? d with
-                    {
-                        Targets = d.Targets.Replace(proxy.Id, id),
-                    }
-                    : d
-        );
+        {
+            if (d.From == proxy.Id && IsMoved(d))
+            {
+                return d.Phase == Phase.Request ? null : d with { Phase = d.Phase & ~Phase.Request };
+            }
+
+            // A caller that addresses the gateway by name may use any of its endpoints.
+            var callsProxy = d.Targets.Contains(proxy.Id) && !routes.Contains(d.From);
+            return callsProxy ? d with { Targets = d.Targets.Replace(proxy.Id, id) } : d;
+        });
         _graph.AddDependency(
             new Dependency
             {

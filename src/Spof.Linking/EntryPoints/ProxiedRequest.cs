@@ -1,23 +1,23 @@
 namespace Spof.Linking;
 
-/// <summary>Requests that the routes passed so far leave: narrower with every route.</summary>
-/// <param name="Host">Host that they are for; null for any.</param>
-/// <param name="Path">Narrowest path on the way, as it is written there and as the next proxy sees it; null for any.</param>
-/// <param name="Elsewhere">Paths that other routes on the way take.</param>
+/// <summary>Represents the set of requests that match every route passed so far. Each route narrows the set.</summary>
+/// <param name="Host">The requested host, or null for any host.</param>
+/// <param name="Path">The narrowest path pattern so far, as the next proxy receives it, or null for any path.</param>
+/// <param name="Elsewhere">The paths that other routes handle instead.</param>
 internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray<RequestPath> Elsewhere)
 {
-    /// <summary>The beginning of the path that the last proxy sent in place of another one; null where none did.</summary>
+    /// <summary>The original and the rewritten path prefix of the last path rewrite, or null if there was none.</summary>
     private (string Asked, string Sent)? Changed { get; init; }
 
     public static ProxiedRequest Any { get; } = new(null, null, []);
 
-    /// <summary>The path as the first caller writes it.</summary>
+    /// <summary>The path as the original caller sends it, before any rewrite.</summary>
     public string? AskedPath => Asked(Path);
 
-    /// <summary>The requests that a proxy with these routes sends on by each of them.</summary>
+    /// <summary>Returns each route of a proxy that matches some of these requests, with the requests that it forwards.</summary>
     public IEnumerable<(RouteDeclaration Route, ProxiedRequest Request)> Through(IReadOnlyCollection<RouteDeclaration> routes)
     {
-        // A proxy that knows none of the hosts answers as if it were asked for one of its own.
+        // If no route matches the host, the proxy is assumed to be called with one of its own hosts.
         var forHost = routes.Where(r => Fits(r.Host)).ToArray();
         return (forHost.Length > 0 ? forHost : routes)
             .Select(r => (r, Request: Into(r, routes)))
@@ -25,7 +25,7 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
             .Select(r => (r.r, r.Request!));
     }
 
-    /// <summary>True when a route takes all of them for its own path. One for any path leaves what the proxy answers itself.</summary>
+    /// <summary>Returns true if one route handles all these requests. A catch-all route does not count.</summary>
     public bool IsTakenBy(IEnumerable<RouteDeclaration> routes)
     {
         var asked = RequestPath.FromPattern(Path);
@@ -34,7 +34,7 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
             .Any(r => r is { TakesAll: true, Start.Length: > 0 } && r.Covers(asked));
     }
 
-    /// <summary>What is left of the requests behind the route; null for none.</summary>
+    /// <summary>Returns the subset of these requests that a route handles, or null if it handles none.</summary>
     public ProxiedRequest? Into(RouteDeclaration route, IEnumerable<RouteDeclaration> routes)
     {
         var (asked, taken) = (RequestPath.FromPattern(Path), RequestPath.FromPattern(route.Path));
@@ -49,17 +49,17 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
             .Select(r => RequestPath.FromPattern(r.Path))
             .Where(r => r.TakesAll && r.Start.Length > taken.Start.Length);
         ImmutableArray<RequestPath> elsewhere = [.. Elsewhere, .. longer];
-        return elsewhere.Any(e => e.Covers(isNarrower ? taken : asked))
-            ? null
-            : this with
-            {
-                Host = Host is null or ['*', ..] ? route.Host ?? Host : Host,
-                Path = isNarrower ? route.Path ?? Path : Path,
-                Elsewhere = elsewhere,
-            };
+        if (elsewhere.Any(e => e.Covers(isNarrower ? taken : asked)))
+        {
+            return null;
+        }
+
+        var host = Host is null or ['*', ..] ? route.Host ?? Host : Host;
+        var path = isNarrower ? route.Path ?? Path : Path;
+        return this with { Host = host, Path = path, Elsewhere = elsewhere };
     }
 
-    /// <summary>The same requests as what answers behind the route sees them.</summary>
+    /// <summary>Returns these requests as the route's backend receives them, after the route's path rewrite.</summary>
     public ProxiedRequest SentBy(RouteDeclaration route)
     {
         if (route.SentPath is null)
@@ -86,11 +86,15 @@ internal sealed record ProxiedRequest(string? Host, string? Path, ImmutableArray
 
     private string? Asked(string? path)
     {
-        // A path of YARP may lack the first slash.
+        // A YARP path may omit the leading slash.
         var slashed = path is null or "" or ['/' or '~', ..] ? path : "/" + path;
-        return Changed is not { } changed || slashed is null ? slashed
-            : slashed.StartsWith(changed.Sent, StringComparison.OrdinalIgnoreCase)
-                ? Joined(changed.Asked, slashed[changed.Sent.Length..])
+        if (Changed is not { } changed || slashed is null)
+        {
+            return slashed;
+        }
+
+        return slashed.StartsWith(changed.Sent, StringComparison.OrdinalIgnoreCase)
+            ? Joined(changed.Asked, slashed[changed.Sent.Length..])
             : $"{changed.Asked} {slashed}";
     }
 

@@ -1,12 +1,12 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Follows a route to the routes of the proxies behind it. A proxy does not depend on what it forwards to, so what answers a request that
-/// passes several is one route after the other.
+/// Follows a route through the proxies behind it. A proxy does not depend on its backends, so a request that passes several
+/// proxies is modeled as a chain of routes.
 /// </summary>
 internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
 {
-    /// <summary>Proxies that one request is followed through.</summary>
+    /// <summary>The maximum number of proxies to follow one request through.</summary>
     private const int MostProxies = 4;
 
     private readonly ILookup<string?, RouteDeclaration> _routesVia = graph
@@ -22,13 +22,16 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
     );
     private readonly ServedPorts _ports = new(graph.Declaration);
 
-    /// <summary>What answers requests of one kind behind a component: the component itself, or the routes that they take from there.</summary>
+    /// <summary>Pairs a set of requests with the id of the component or route chain that handles them.</summary>
     private sealed record Way(ProxiedRequest Request, string Id)
     {
         public (string?, string?) Place => (Request.Host, Request.AskedPath);
     }
 
-    /// <summary>What answers callers of an exposed route, name or workload: itself, or a route for each path that the proxies behind it tell apart.</summary>
+    /// <summary>
+    /// Returns the components that serve an exposed route, name or workload: the target itself, or one route for each path that
+    /// the proxies behind it distinguish.
+    /// </summary>
     public IEnumerable<Component> From(ExposureDeclaration exposure, Component target)
     {
         var ways = _routes.TryGetValue(target.Id, out var route)
@@ -43,10 +46,10 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
         return ways.Select(w => graph.Find(w.Id)!);
     }
 
-    /// <summary>True for an ingress controller: its routes are public by themselves.</summary>
+    /// <summary>Returns true for an ingress controller, whose routes are themselves public.</summary>
     public bool HasPublicRoutes(Component proxy) => _routesVia[proxy.Id].Any(r => r.IsPublic);
 
-    /// <summary>The ways on from a route or a name, in whose place a route of its own stands for each that leads further.</summary>
+    /// <summary>Returns the handlers behind a route or shared name. Adds a route component for each longer chain.</summary>
     private IReadOnlyList<Way> Behind(
         Component junction,
         RouteDeclaration? route,
@@ -102,12 +105,12 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
             return chain.Id;
         }
 
-        // Of several that answer, one without the path answers none of its requests.
+        // If several backends exist, one that lacks the path handles none of these requests.
         string? Next(string target, Way way) =>
             (ways[target].FirstOrDefault(w => w.Place == way.Place) ?? ways[target].FirstOrDefault(w => w.Id == target))?.Id;
     }
 
-    /// <summary>The ways of requests that arrive at a component.</summary>
+    /// <summary>Returns the handlers of the requests that arrive at a component.</summary>
     private IReadOnlyList<Way> At(string id, IReadOnlySet<int>? ports, ProxiedRequest request, ImmutableHashSet<string> passed)
     {
         var proxy = OwnEndpoints.WorkloadOf(id);
@@ -129,16 +132,21 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
             .Through(routes)
             .SelectMany(r => Behind(graph.Find(r.Route.Id)!, r.Route, _ports.PortsOfRoute(r.Route), r.Request, passed.Add(proxy)))
             .ToList();
-        return ways.Count == 0 ? [itself]
-            : own.Answer(proxy, ports) && !request.IsTakenBy(routes) && ways.TrueForAll(w => w.Place != itself.Place)
-                ? [itself, .. ways]
-            : ways;
+        if (ways.Count == 0)
+        {
+            return [itself];
+        }
+
+        var servesSomeItself =
+            own.Answer(proxy, ports) && !request.IsTakenBy(routes) && ways.TrueForAll(w => w.Place != itself.Place);
+        return servesSomeItself ? [itself, .. ways] : ways;
     }
 
     private string IdOf(Component outer, ProxiedRequest request)
     {
         var host =
-            _routes.GetValueOrDefault(outer.Id) is { Host: { } own } && !outer.Id.Contains('#' + own, StringComparison.Ordinal)
+            _routes.GetValueOrDefault(outer.Id) is { Host: { } routeHost }
+            && !outer.Id.Contains('#' + routeHost, StringComparison.Ordinal)
                 ? null
                 : request.Host;
         var id = $"{ObjectOf(outer.Id)}#{host}{request.AskedPath}";
@@ -156,7 +164,7 @@ internal sealed class ProxyChains(TargetGraph graph, OwnEndpoints own)
             ? RouteEdges.NameOf(graph, route with { Host = request.Host, Path = request.AskedPath })
             : $"{outer.Name} {request.Host}{request.AskedPath}";
 
-    /// <summary>The Ingress, the proxy or the other object that a route belongs to.</summary>
+    /// <summary>Returns the id of the Ingress, proxy or other object that a route belongs to.</summary>
     private static string ObjectOf(string routeId) =>
         routeId.IndexOf('#', StringComparison.Ordinal) is >= 0 and var hash ? routeId[..hash] : routeId;
 }

@@ -1,15 +1,15 @@
 namespace Spof.Linking;
 
-/// <summary>Which components an entry point depends on, and which are deployed although none does.</summary>
+/// <summary>Finds the components that entry points reach, and the deployed components that none reaches.</summary>
 internal sealed class ReachedComponents(TargetGraph graph)
 {
-    /// <summary>Ids of these components and of all that they depend on in turn, however softly and in whatever phase.</summary>
+    /// <summary>Returns the given ids and the ids of their transitive dependencies, of any strength and phase.</summary>
     public HashSet<string> From(IEnumerable<string> ids) => Follow(ids, GetTargets);
 
     private IEnumerable<string> GetTargets(string id) =>
         graph.DependenciesOf(id).SelectMany(d => d.Targets).Select(t => graph.Find(t)?.Id ?? t);
 
-    /// <summary>These ids and all that the steps lead to.</summary>
+    /// <summary>Returns the given ids and all ids that are reachable through <paramref name="next"/>.</summary>
     public static HashSet<string> Follow(IEnumerable<string> ids, Func<string, IEnumerable<string>> next)
     {
         var reached = new HashSet<string>(ids, StringComparer.Ordinal);
@@ -26,8 +26,8 @@ internal sealed class ReachedComponents(TargetGraph graph)
     }
 
     /// <summary>
-    /// Ids of the services and stores that run and that no entry point depends on: what leads to them was not understood, so they are out
-    /// of the verdict. Jobs come and go by themselves, and tools of those who run the system are on nobody's way.
+    /// Returns the ids of the running services and stores that no entry point reaches, and that the results therefore do not
+    /// cover. Excludes jobs and operations tools, which are expected to have no callers.
     /// </summary>
     public ImmutableArray<string> Missed(IEnumerable<EntryPoint> entryPoints)
     {

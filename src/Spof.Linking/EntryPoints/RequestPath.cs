@@ -1,9 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>Which requests a path of an Ingress or a proxy is for, whatever wildcards or expressions the proxy writes it with.</summary>
-/// <param name="Start">What every such request begins with, without the slashes around it; empty when that can be anything.</param>
-/// <param name="EndsInside">True when the start ends within a segment, as that of <c>/api-*</c> does.</param>
-/// <param name="TakesAll">True when the path is for every request that begins so.</param>
+/// <summary>Represents the path pattern of an Ingress or proxy route, independent of its wildcard or regex syntax.</summary>
+/// <param name="Start">The literal prefix of all matching paths, without surrounding slashes. Empty if there is none.</param>
+/// <param name="EndsInside">True if the prefix ends in the middle of a segment, as in <c>/api-*</c>.</param>
+/// <param name="TakesAll">True if the pattern matches every path that has the prefix.</param>
 internal sealed record RequestPath(string Start, bool EndsInside, bool TakesAll)
 {
     private const string Wildcards = "{*([\\^$|+?";
@@ -18,7 +18,7 @@ internal sealed record RequestPath(string Start, bool EndsInside, bool TakesAll)
             text = text.TrimStart('~', '*', ' ');
             if (text is not ['^', ..])
             {
-                return Some; // An expression without an anchor fits anywhere in a path.
+                return Some; // An unanchored regular expression can match anywhere in a path.
             }
         }
 
@@ -36,7 +36,7 @@ internal sealed record RequestPath(string Start, bool EndsInside, bool TakesAll)
 
         if (end > 0 && (text[end] is '+' or '?' || (text[end] == '*' && text[end - 1] == '.')))
         {
-            end--; // What is repeated may be absent.
+            end--; // The character before a quantifier may be absent.
         }
 
         var rest = text[end..];
@@ -45,7 +45,7 @@ internal sealed record RequestPath(string Start, bool EndsInside, bool TakesAll)
         return new RequestPath(text[..end].Trim('/'), !isWhole, takesAll);
     }
 
-    /// <summary>True when all requests for the other path begin as those for this one do.</summary>
+    /// <summary>Returns true if every path that matches the other pattern has this pattern's prefix.</summary>
     public bool Covers(RequestPath other) =>
         other.Start.StartsWith(Start, StringComparison.OrdinalIgnoreCase)
         && (EndsInside || Start.Length == 0 || other.Start.Length == Start.Length || other.Start[Start.Length] == '/');

@@ -3,34 +3,35 @@ using Spof.Text;
 namespace Spof.Linking;
 
 /// <summary>
-/// Takes a program apart where its routes need different things, so that a loss stops those routes and no other. Routes that need the same make one
-/// group: a component that cannot be lost by itself, and needs the program beside what its code asks for. Who calls another program's route needs the
-/// group of that route alone. Its consumers and jobs make groups in the same way, each an entry point.
+/// Splits a program into groups of routes that have the same dependencies, so that a failure affects only the routes that need
+/// the failed component. Each group is a virtual component that depends on the program and on the group's own dependencies. A
+/// caller of a route depends only on that route's group. Consumers and jobs are grouped the same way, and each such group is an
+/// entry point.
 /// </summary>
-/// <param name="graph">The target.</param>
-/// <param name="stated">What the user says of single routes, by the id of the entry point that leads to them.</param>
+/// <param name="graph">The graph of the deployment target.</param>
+/// <param name="stated">The user's settings for individual routes, by the id of the entry point that leads to them.</param>
 internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointSetting> stated)
 {
     /// <summary>A program with more groups is analyzed as a whole, which bounds the size of the graph.</summary>
     private const int MaxGroups = 200;
 
-    /// <summary>What follows the id of a program in that of all its routes together.</summary>
+    /// <summary>The suffix of a program's id that identifies the component for all its routes together.</summary>
     public const string AnyRoute = "#any route";
 
-    /// <summary>By the id of a program; empty for one that stays whole.</summary>
+    /// <summary>The route groups by program id. The list is empty for a program that is not split.</summary>
     private readonly Dictionary<string, IReadOnlyList<RouteGroup>> _groups = new(StringComparer.Ordinal);
 
-    /// <summary>The same, for the programs whose routes are called.</summary>
+    /// <summary>The route index of each program whose routes are called, by program id.</summary>
     private readonly Dictionary<string, RouteIndex<RouteGroup>> _called = new(StringComparer.Ordinal);
 
     private readonly List<(string Program, EntryPointSetting Setting)> _stated = [];
 
-    /// <summary>By the id of a program whose consumers and jobs no entry point stands for.</summary>
+    /// <summary>The consumers and jobs that no entry point represents yet, by program id.</summary>
     private readonly Dictionary<string, ProgramEntry[]> _work = new(StringComparer.Ordinal);
 
     private readonly List<EntryPoint> _ofWork = [];
 
-    /// <summary>The entry points, with one for each group in place of that of its program.</summary>
+    /// <summary>Splits the programs, and returns the entry points with one per route group instead of one per program.</summary>
     public ImmutableArray<EntryPoint> Divide(ImmutableArray<EntryPoint> entryPoints)
     {
         var answering = entryPoints.Select(e => ProgramOf(graph, e)).ToArray();
@@ -58,25 +59,32 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         return
         [
             .. entryPoints
-                .SelectMany(
-                    (e, i) =>
-                        answering[i] is { } program && _groups[program.Id] is { Count: > 0 } own
-                            ? Behind(e, own).Select(g => EntryOf(e, program, g))
-                            : [e with { ComponentId = graph.Find(e.ComponentId + AnyRoute)?.Id ?? e.ComponentId }]
-                )
+                .SelectMany((e, i) => SplitEntryPoint(e, answering[i]))
                 .Concat(_ofWork.OrderBy(e => e.Id, StringComparer.Ordinal))
                 .OrderBy(e => e.Tier),
         ];
     }
 
-    /// <summary>Returns the programs that others may call. A gateway stays whole, because its forwarded routes require all of it.</summary>
+    private IEnumerable<EntryPoint> SplitEntryPoint(EntryPoint entryPoint, Component? program)
+    {
+        if (program is not null && _groups[program.Id] is { Count: > 0 } groups)
+        {
+            return Behind(entryPoint, groups).Select(g => EntryOf(entryPoint, program, g));
+        }
+
+        return [entryPoint with { ComponentId = graph.Find(entryPoint.ComponentId + AnyRoute)?.Id ?? entryPoint.ComponentId }];
+    }
+
+    /// <summary>
+    /// Returns the programs that others may call. A gateway stays whole, because its forwarded routes require all of it.
+    /// </summary>
     private Component[] GetCallablePrograms()
     {
         var gateways = graph.Components.Select(c => c.ServedBy).ToHashSet();
         return [.. graph.Components.Where(c => graph.Ends is not null || !gateways.Contains(c.Id))];
     }
 
-    /// <summary>True for a route that a statement means by its path, or by method and path.</summary>
+    /// <summary>Returns true if a setting selects a route by its path, or by its method and path.</summary>
     public static bool IsMeant(EntryPointSetting setting, string route) =>
         setting.Path is { } path
         && IdPattern.Matches(
@@ -84,7 +92,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             path.Contains(' ', StringComparison.Ordinal) ? route : route[(route.IndexOf(' ', StringComparison.Ordinal) + 1)..]
         );
 
-    /// <summary>Programs whose routes it calls come first; a circle of calls is cut where it closes.</summary>
+    /// <summary>Splits a program after splitting the programs whose routes it calls. Visits each program only once.</summary>
     private void Divide(Component program)
     {
         if (!_groups.TryAdd(program.Id, []) || graph.ProgramOf(program) is not { } project)
@@ -107,7 +115,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             }
         }
 
-        // What no entry names is asked by libraries for all of them, and stays with the program.
+        // A dependency that no entry names may be used by libraries for any entry, so it stays on the program.
         var routes = project.Entries.Where(AnswersRequests).ToArray();
         var asked = NamedNeeds(program, routes, Phase.Request);
         var groups =
@@ -123,7 +131,8 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         }
         else if ((work.Length > 0 && asked.Length > 0) || (groups is [var all] && all.Needs.Any(IsOfOneRoute)))
         {
-            // Its routes stay one entry point, and its work does not stop with what they alone need, nor they with other routes of what they call.
+            // The routes remain one entry point. The split keeps background work independent of the routes' dependencies, and keeps
+            // the routes independent of remote routes that they do not call.
             TakeApart(
                 program,
                 asked,
@@ -138,25 +147,24 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             graph.Replace(graph.Find(program.Id)! with { Routes = [.. routes.Select(ProgramRoute.FromEntry)] });
         }
 
-        foreach (
-            var group in workGroups.Length <= MaxGroups
-                ? workGroups
-                :
-                [
-                    new(
-                        work[0].Name,
-                        [.. work.Select(ProgramRoute.FromEntry)],
-                        [.. workGroups.SelectMany(g => g.Needs).DistinctBy(KeyOf)],
-                        null
-                    ),
-                ]
-        )
+        if (workGroups.Length > MaxGroups)
+        {
+            var mergedGroup = new RouteGroup(
+                work[0].Name,
+                [.. work.Select(ProgramRoute.FromEntry)],
+                [.. workGroups.SelectMany(g => g.Needs).DistinctBy(KeyOf)],
+                null
+            );
+            workGroups = [mergedGroup];
+        }
+
+        foreach (var group in workGroups)
         {
             AddWork(program, group, Array.FindAll(work, e => group.Members.Contains(ProgramRoute.FromEntry(e))));
         }
     }
 
-    /// <summary>True for the need of a route in another repository, or of a group of routes in this one.</summary>
+    /// <summary>Returns true for a dependency on one route in another repository, or on one route group in this one.</summary>
     private bool IsOfOneRoute(Dependency need) =>
         need.Route is not null
         || (
@@ -193,7 +201,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         );
     }
 
-    /// <summary>The workload that answers, directly or behind a route that leads to nothing else.</summary>
+    /// <summary>Returns the workload that serves an entry point, directly or as a route's only program, or null.</summary>
     public static Component? ProgramOf(TargetGraph graph, EntryPoint entryPoint) =>
         graph.Find(entryPoint.ComponentId) switch
         {
@@ -207,7 +215,9 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             var component => component,
         };
 
-    /// <summary>Routes that call different routes of another repository are kept apart, as long as that makes few groups.</summary>
+    /// <summary>
+    /// Groups routes by their dependencies. Separates callers of different remote routes if the group limit allows.
+    /// </summary>
     private RouteGroup[] GroupsOf(Component program, ProgramEntry[] routes, Dependency[] edges) =>
         GroupsOf(program, routes, edges, KeyOf) is var fine && (fine.Length <= MaxGroups || graph.Ends is null)
             ? fine
@@ -215,7 +225,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
     private RouteGroup[] GroupsOf(Component program, ProgramEntry[] routes, Dependency[] edges, Func<Dependency, string> keyOf)
     {
-        // Most routes ask what another one asks, and a group shows the chains of its first.
+        // Most routes have the same dependencies as another route. A group shows the evidence of its first route.
         var alike = new Dictionary<(EntryPointSetting?, string), (Dependency[] Needs, string Key)>();
         var groups = (
             from route in routes
@@ -230,7 +240,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             )
         ).ToArray();
 
-        // Two routes may be shown alike, where a part of their path is hidden.
+        // Two routes can have the same display name if part of their path is hidden.
         return
         [
             .. groups.Select(
@@ -245,7 +255,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         }
     }
 
-    /// <summary>All that decides about the group of a route.</summary>
+    /// <summary>Returns a key that contains everything that determines a route's group.</summary>
     private static string AskedBy(ProgramEntry route) =>
         string.Concat(route.Needs.Select(n => $"{n.Dependency}\0{(int)n.Level}\0{n.Route}\0"))
         + (route.Unknowns.IsEmpty ? "" : "?");
@@ -253,7 +263,9 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
     public static bool AnswersRequests(ProgramEntry entry) =>
         entry.Kind is EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod or EntryKind.Other;
 
-    /// <summary>The routes that requests of the entry point can mean: those below its path, where a proxy hands it on as it is.</summary>
+    /// <summary>
+    /// Returns the groups under an entry point's path, or all groups if the proxy rewrites the path or none matches.
+    /// </summary>
     private IEnumerable<RouteGroup> Behind(EntryPoint entryPoint, IReadOnlyList<RouteGroup> groups)
     {
         if (
@@ -307,7 +319,10 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
     private static string Text(Dependency need) =>
         string.Join('|', need.Code) + ">" + string.Join('|', need.Targets) + need.Route;
 
-    /// <summary>The edge as one route has it: none where the route does not ask, several where it calls several routes of another program.</summary>
+    /// <summary>
+    /// Returns a program's edge as it applies to one route: no edge if the route does not use it, or several if the route calls
+    /// several route groups of another program.
+    /// </summary>
     private IEnumerable<Dependency> NeedsAlong(Dependency edge, ProgramEntry route)
     {
         var needs = route.Needs.Where(n => n.Level > NeedLevel.Start && edge.Code.Contains(n.Dependency)).ToArray();
@@ -362,7 +377,7 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
 
     private static Dependency NeedOf(EntryNeed need, Dependency edge)
     {
-        // Of several that stand in for each other, each is asked in vain first.
+        // An edge that merges fallbacks keeps its strength, because each call in it is individually allowed to fail.
         var strength =
             edge.Code.Length > 1 || (edge.IsStated && need.Level == NeedLevel.Unknown)
                 ? edge.Strength
@@ -372,18 +387,19 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
             Strength = strength,
             Phase = Phase.Request,
             Evidence = [.. need.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code)],
-            Unknowns =
-                strength != Strength.Unknown ? []
-                : need.Reason is null && !edge.Unknowns.IsEmpty ? edge.Unknowns
-                :
-                [
-                    new Unknown(
-                        Unknown.Strength,
-                        need.Reason ?? "nothing shows what follows when it fails",
-                        need.Chain.FirstOrDefault()?.At
-                    ),
-                ],
+            Unknowns = strength == Strength.Unknown ? GetUnknownStrengthReasons(need, edge) : [],
         };
+    }
+
+    private static ImmutableArray<Unknown> GetUnknownStrengthReasons(EntryNeed need, Dependency edge)
+    {
+        if (need.Reason is null && !edge.Unknowns.IsEmpty)
+        {
+            return edge.Unknowns;
+        }
+
+        var reason = need.Reason ?? "nothing shows what follows when it fails";
+        return [new Unknown(Unknown.Strength, reason, need.Chain.FirstOrDefault()?.At)];
     }
 
     private void TakeApart(
@@ -394,24 +410,18 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         ProgramEntry[] ungrouped
     )
     {
-        // Who calls the program by its name may mean any of its routes.
+        // A caller that addresses the program by name may use any of its routes.
         var any = program.Id + AnyRoute;
         var moved = asked.ToHashSet(ReferenceEqualityComparer.Instance);
         graph.ReplaceDependencies(d =>
-            moved.Contains(d)
-                ? d.Phase == Phase.Request
-                    ? null
-                    : d with
-                    {
-                        Phase = d.Phase & ~Phase.Request,
-                    }
-                : d.Targets.Contains(program.Id)
-                    ? d with
-                    {
-                        Targets = d.Targets.Replace(program.Id, any),
-                    }
-                    : d
-        );
+        {
+            if (moved.Contains(d))
+            {
+                return d.Phase == Phase.Request ? null : d with { Phase = d.Phase & ~Phase.Request };
+            }
+
+            return d.Targets.Contains(program.Id) ? d with { Targets = d.Targets.Replace(program.Id, any) } : d;
+        });
         AddPart(program, any, "(any route)", ofAll, [.. ungrouped.Select(ProgramRoute.FromEntry)]);
         foreach (var group in groups)
         {
@@ -491,7 +501,9 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
                 WriteTarget = said.WriteTarget ?? found.WriteTarget,
             };
 
-    /// <summary>The way through a proxy or an ingress, to this group alone.</summary>
+    /// <summary>
+    /// Returns the id of a copy of a proxy or ingress route that leads only to one group. Adds the copy if needed.
+    /// </summary>
     private string BehindRoute(Component route, Component program, RouteGroup group, string target)
     {
         var any = program.Id + AnyRoute;
@@ -521,11 +533,11 @@ internal sealed class RouteGroups(TargetGraph graph, ILookup<string, EntryPointS
         };
 }
 
-/// <summary>Routes of a program that need the same.</summary>
-/// <param name="Key">One of them, which names the group.</param>
-/// <param name="Members">The routes.</param>
-/// <param name="Needs">What they need beside the program.</param>
-/// <param name="Stated">What the user says of them; null for the rest.</param>
+/// <summary>Represents the routes of a program that have the same dependencies.</summary>
+/// <param name="Key">The name of the first route, which identifies the group.</param>
+/// <param name="Members">The routes in the group.</param>
+/// <param name="Needs">The dependencies of the routes, other than the program itself.</param>
+/// <param name="Stated">The user's settings for the routes, or null if there are none.</param>
 internal sealed record RouteGroup(
     string Key,
     ImmutableArray<ProgramRoute> Members,

@@ -3,10 +3,10 @@ using Spof.Text;
 namespace Spof.Linking;
 
 /// <summary>
-/// Finds the routes that a call may mean: the address before its path can add to the start, so that the ends are compared. A call costs the same however many
-/// routes there are.
+/// Finds the routes that a call may target. Paths are matched from the end, because the client's base address can add a prefix.
+/// The cost of a lookup does not depend on the number of routes.
 /// </summary>
-/// <typeparam name="T">A group of routes.</typeparam>
+/// <typeparam name="T">The type of a route group.</typeparam>
 internal sealed class RouteIndex<T>
 {
     private const string AnyMethod = "ANY";
@@ -15,8 +15,9 @@ internal sealed class RouteIndex<T>
     private readonly IReadOnlyList<T> _groups;
     private readonly Ending _all = new();
 
-    /// <param name="groups">All routes of the called program.</param>
-    /// <param name="routesOf">Method and path of each route of a group.</param>
+    /// <summary>Builds the index.</summary>
+    /// <param name="groups">The route groups of the called program.</param>
+    /// <param name="routesOf">Returns the routes of a group, each as "METHOD /path".</param>
     public RouteIndex(IReadOnlyList<T> groups, Func<T, ImmutableArray<string>> routesOf)
     {
         _groups = groups;
@@ -34,8 +35,8 @@ internal sealed class RouteIndex<T>
         }
     }
 
-    /// <summary>The groups that hold the routes with which most words of a call agree; none where no route fits.</summary>
-    /// <param name="called">Method and path as the caller writes them; null where its code does not show them.</param>
+    /// <summary>Returns the groups whose routes share the most literal segments with a call. Empty if no route matches.</summary>
+    /// <param name="called">The method and path in the caller's code, or null if they are unknown.</param>
     public ImmutableArray<T> GroupsFor(string? called)
     {
         var (method, path) = Split(called ?? "");
@@ -69,13 +70,13 @@ internal sealed class RouteIndex<T>
         return (parts[0], parts.Length == 1 ? [] : parts[1].Split('/', StringSplitOptions.RemoveEmptyEntries));
     }
 
-    /// <summary>The last segments of some paths.</summary>
+    /// <summary>Represents a path suffix in the trie of reversed paths.</summary>
     private sealed class Ending
     {
-        /// <summary>By the segment before them.</summary>
+        /// <summary>The longer suffixes, by the segment that precedes this suffix.</summary>
         public Dictionary<string, Ending> Longer { get; } = new(StringComparer.OrdinalIgnoreCase);
 
-        /// <summary>Of the routes that end so.</summary>
+        /// <summary>The HTTP method and group index of each route that ends with this suffix.</summary>
         public HashSet<(string Method, int Group)> Routes { get; } = [];
     }
 }

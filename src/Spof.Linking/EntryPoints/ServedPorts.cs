@@ -1,16 +1,18 @@
 namespace Spof.Linking;
 
-/// <summary>Ports of containers that a port of a name leads to.</summary>
+/// <summary>Maps the ports of a service name to container ports.</summary>
 internal sealed class ServedPorts(TargetDeclaration declaration)
 {
     private readonly ILookup<string, NameDeclaration> _byId = declaration.Names.ToLookup(n => n.Id, StringComparer.Ordinal);
 
-    /// <summary>Namespaces have services of the same name, which mostly map the same ports.</summary>
+    /// <summary>
+    /// The port mappings by service name. Services of the same name in different namespaces usually share them.
+    /// </summary>
     private readonly Dictionary<string, PortMapping[]> _byName = declaration
         .Names.GroupBy(n => n.Name, StringComparer.OrdinalIgnoreCase)
         .ToDictionary(g => g.Key, g => g.SelectMany(n => n.Ports).Distinct().ToArray(), StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Null when any port may be meant.</summary>
+    /// <summary>Returns the container ports behind an exposure, or null if it can be any port.</summary>
     public IReadOnlySet<int>? PortsOfExposure(ExposureDeclaration exposure)
     {
         if (exposure.Port is not { } port)
@@ -18,7 +20,7 @@ internal sealed class ServedPorts(TargetDeclaration declaration)
             return null;
         }
 
-        // A node port is another number than the service's: then every port of the service is behind it.
+        // A node port differs from the service's ports. If no mapping matches, use every port of the service.
         var mappings = new[] { exposure.TargetId, exposure.Id }
             .Distinct()
             .SelectMany(id => _byId[id])
@@ -29,7 +31,7 @@ internal sealed class ServedPorts(TargetDeclaration declaration)
         ).ToHashSet();
     }
 
-    /// <summary>Ports of what the route forwards to; null when any may be meant.</summary>
+    /// <summary>Returns the container ports that a route forwards to, or null if it can be any port.</summary>
     public IReadOnlySet<int>? PortsOfRoute(RouteDeclaration route) =>
         route.Backends.Any(b => b.Address.Port is null)
             ? null

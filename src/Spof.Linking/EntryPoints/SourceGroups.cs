@@ -1,16 +1,13 @@
 namespace Spof.Linking;
 
-/// <summary>
-/// Groups of components that need each other in a cycle, or single ones, which nothing outside of the group needs: the strongly connected
-/// components without a way in.
-/// </summary>
+/// <summary>Finds the strongly connected components of the dependency graph that have no incoming edges.</summary>
 /// <remarks>
-/// Kosaraju and Sharir in the short form that sources alone need: in the order in which a walk finishes components, latest first, one that
-/// no earlier source reaches starts a source group, and its members are those that reach it.
+/// Uses a shortened Kosaraju-Sharir algorithm. In reverse DFS post-order, a node that no earlier source reaches starts a source
+/// group, whose members are the nodes that reach it.
 /// </remarks>
 internal static class SourceGroups
 {
-    /// <summary>Each group with its members in the order of the graph. What is only needed to start counts for nothing.</summary>
+    /// <summary>Returns each source group with its members in graph order. Ignores startup-only dependencies.</summary>
     public static IReadOnlyList<IReadOnlyList<Component>> GroupsWithoutCallers(TargetGraph graph)
     {
         var components = graph.Components.ToArray();
@@ -37,7 +34,7 @@ internal static class SourceGroups
         return groups;
     }
 
-    /// <summary>Components in the order in which a depth-first walk is done with them.</summary>
+    /// <summary>Returns the node indexes in depth-first post-order.</summary>
     private static List<int> FinishOrder(List<int>[] needs)
     {
         var order = new List<int>(needs.Length);

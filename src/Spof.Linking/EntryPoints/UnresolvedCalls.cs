@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Finds the routes that use each unresolved address. While <see cref="RouteGroups"/> divides the programs, each such call is an
-/// edge to a placeholder, so that it follows the routes like any other dependency.
+/// Finds the routes that use each unresolved address. While <see cref="RouteGroups"/> splits the programs, each such call is an
+/// edge to a placeholder, so that it is assigned to routes like any other dependency.
 /// </summary>
 internal sealed class UnresolvedCalls
 {
@@ -37,7 +37,7 @@ internal sealed class UnresolvedCalls
         return calls;
     }
 
-    /// <summary>Removes the edges, and records their callers on the unresolved addresses.</summary>
+    /// <summary>Removes the placeholder edges, and records their callers on the unresolved addresses.</summary>
     public void RecordUses()
     {
         if (_placeholders.Count == 0)

@@ -2,10 +2,10 @@ using Spof.Libraries;
 
 namespace Spof.Linking;
 
-/// <summary>Finds the consumers whose work is not lost while they are away, only late.</summary>
+/// <summary>Finds the consumers whose messages wait in a broker, rather than being lost, while the consumer is down.</summary>
 internal static class WaitingWork
 {
-    /// <summary>MQTT and NATS keep nothing for who is not connected, unless they are told to.</summary>
+    /// <summary>The brokers that retain messages for disconnected consumers. By default, MQTT and NATS do not.</summary>
     private static readonly Server[] Keeping =
     [
         Server.RabbitMq,
@@ -16,6 +16,7 @@ internal static class WaitingWork
         Server.Pulsar,
     ];
 
+    /// <summary>Returns the entry points with the name of the buffering broker set on each consumer that has one.</summary>
     public static ImmutableArray<EntryPoint> Mark(TargetGraph graph, ImmutableArray<EntryPoint> entryPoints) =>
         [
             .. entryPoints.Select(e =>
@@ -59,13 +60,17 @@ internal static class WaitingWork
         return brokers.Concat(topics).ToList() is [var first, ..] sources && sources.TrueForAll(s => s.Keeps) ? first.Name : null;
     }
 
-    /// <summary>The page at the root that needs nothing is what a template leaves behind.</summary>
+    /// <summary>
+    /// Returns true for a request handler. Ignores a "GET /" without dependencies, which project templates add.
+    /// </summary>
     private static bool ServesCallers(ProgramEntry entry) =>
         entry
             is { Kind: EntryKind.Route or EntryKind.GrpcMethod or EntryKind.HubMethod }
                 and not { Name: "GET /", Needs.IsEmpty: true };
 
-    /// <summary>A library may hold code that takes messages and that this program never runs.</summary>
+    /// <summary>
+    /// Returns true if an entry point consumes messages. Ignores library consumers that no entry point reaches.
+    /// </summary>
     private static bool TakesMessages(ProgramEntry entry, CodeProject program) =>
         entry.Kind == EntryKind.Consumer || entry.Needs.Any(need => WorkBesideRequests.PassesConsumer(need, program));
 }

@@ -1,6 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>Consumers and jobs of programs that are called, too: requests go on while they stop, so that no other entry point tells of it.</summary>
+/// <summary>
+/// Finds the consumers and jobs of programs that also serve requests. Requests keep working when these fail, so no other entry
+/// point reveals the failure.
+/// </summary>
 internal static class WorkBesideRequests
 {
     public static IEnumerable<(Component Program, ProgramEntry[] Entries)> Find(
@@ -32,7 +35,7 @@ internal static class WorkBesideRequests
             where work.Length > 0
             select (component, work);
 
-        // A hosted service is a consumer where its way to a broker goes through a file that takes messages.
+        // A hosted service is a consumer if its call path to a broker passes through a file that receives messages.
         bool IsWork(ProgramEntry entry, EntryNeed need, Component component) =>
             entry.Kind is EntryKind.Consumer or EntryKind.Job
             || (
@@ -53,7 +56,7 @@ internal static class WorkBesideRequests
             );
     }
 
-    /// <summary>True where the way goes through a file that takes messages.</summary>
+    /// <summary>Returns true if the call path to a dependency passes through a file that receives messages.</summary>
     public static bool PassesConsumer(EntryNeed need, CodeProject program) =>
         program.Messages.Any(m => !m.IsSent && need.Chain.Any(step => step.At.Path == m.At.At.Path));
 }

@@ -1,6 +1,8 @@
 namespace Spof.Linking;
 
-/// <summary>Tells which component an entity of Backstage is: the one of that name, or the only service where the catalog has only one component.</summary>
+/// <summary>
+/// Maps Backstage entities to components by name. If the catalog has only one component entity, it maps to the only service.
+/// </summary>
 internal sealed class CatalogNodes
 {
     private readonly IReadOnlyList<CatalogEntity> _entities;
@@ -34,7 +36,7 @@ internal sealed class CatalogNodes
             select (entity, meant[0].Target, meant[0].Node),
         ];
 
-        // What declares a node and the folder of its code; else the folder of a catalog that names only one owner.
+        // An entity owns the file that declares its component and its code folders. A catalog with one owner owns its folder.
         _owned =
         [
             .. from node in _nodes
@@ -52,7 +54,7 @@ internal sealed class CatalogNodes
         ];
     }
 
-    /// <summary>For each entity that needs something and is no known component.</summary>
+    /// <summary>A gap for each component entity that has dependencies but matches no component.</summary>
     public IEnumerable<Gap> Gaps =>
         _entities
             .Where(e => e.Kind == "component" && !e.Needs.IsEmpty)
@@ -62,7 +64,7 @@ internal sealed class CatalogNodes
                 $"Backstage: no running component is named '{e.Name}', so its dependencies are not linked."
             ));
 
-    /// <summary>Null where the catalog does not tell.</summary>
+    /// <summary>Returns the owner of a path according to the catalog, or null if it has none.</summary>
     public string? OwnerOf(string path) =>
         _owned
             .Where(o => path.StartsWith(o.Start, StringComparison.Ordinal))

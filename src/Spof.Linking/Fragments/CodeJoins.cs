@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Brings code to where it runs: a program to the workload of another repository that runs its image, a library to the programs that reference its package. What it
-/// calls is then read from the settings of that workload.
+/// Links code to the workloads of other repositories that run it: a program by its image, and a library by its package. The
+/// code's addresses are then resolved from the settings of that workload.
 /// </summary>
 internal sealed class CodeJoins
 {
@@ -49,13 +49,13 @@ internal sealed class CodeJoins
         ];
     }
 
-    /// <summary>The workload of another repository that runs what a component stood for; null for all others.</summary>
+    /// <summary>Returns the id of the workload in another repository that runs a component's program, or null.</summary>
     public string? RunnerOf(Component component) =>
         component.Projects is [var project] && !_programsOf.Contains(component.Id) ? RunnerOf(project) : null;
 
     public string? RunnerOf(string project) => _runBy.GetValueOrDefault(project);
 
-    /// <summary>The component with the programs of other repositories that run in it.</summary>
+    /// <summary>Returns the component with the programs from other repositories that run in it.</summary>
     public Component WithPrograms(Component component) =>
         !_programsOf.Contains(component.Id)
             ? component
@@ -65,7 +65,7 @@ internal sealed class CodeJoins
                 Technology = component.Technology ?? ".NET",
             };
 
-    /// <summary>True for an edge that was made of a variable alone, of which the code now shows how it is used.</summary>
+    /// <summary>Returns true for an edge that was inferred from a variable that the linked code is now known to read.</summary>
     public bool IsReplaced(Dependency edge) =>
         _read.Count > 0 && edge.Evidence is [var first, ..] && _read.Contains((edge.From, first.At));
 
@@ -119,11 +119,11 @@ internal sealed class CodeJoins
         var (set, isPackage) = (AddressesOf(call, host), need.Kind == NameKind.Package);
         ImmutableArray<EndpointAddress> endpoints = set.Length > 0 ? [.. set.SelectMany(a => a.Endpoints)] : call.Endpoints;
 
-        // Groups of routes require the program, not the component for any route. Only one that holds the routes itself can be the caller.
+        // Route groups depend on the program, so use the "any route" component as the caller only if it holds the routes itself.
         var caller = graph.Find(host.NodeId + RouteGroups.AnyRoute) is { Routes.IsEmpty: false } all ? all.Id : host.NodeId;
         if (endpoints.IsEmpty)
         {
-            // A client of a package that nobody gives an address is not in use.
+            // A package's client that has no configured address is not in use.
             if (!isPackage)
             {
                 graph.CountEndpoint(resolved: false);
@@ -153,26 +153,21 @@ internal sealed class CodeJoins
         var doubt = isPackage
             ? $"it references the package '{need.Name}', but it is unknown whether its code reaches this call"
             : "its code does not show what happens when the call fails";
+        ImmutableArray<Evidence> addressEvidence =
+            set.Length > 0 ? [call.Evidence[0], set[0].At with { Layer = EvidenceLayer.Config }] : call.Evidence;
         var edge = new Dependency
         {
             From = caller,
             Targets = [],
             Strength = strength,
             Phase = call.Phase,
-            Evidence =
-            [
-                .. set.Length > 0 ? [call.Evidence[0], set[0].At with { Layer = EvidenceLayer.Config }] : call.Evidence,
-                need.At with
-                {
-                    How = Certainty.Resolved,
-                },
-            ],
+            Evidence = [.. addressEvidence, need.At with { How = Certainty.Resolved }],
             Unknowns = strength == Strength.Unknown ? [new(Unknown.Strength, doubt, call.Evidence[0].At)] : [],
         };
         hosts.Add(repository, edge, endpoints, host.Namespace, call.Technology);
     }
 
-    /// <summary>The setting of that key, or those below it.</summary>
+    /// <summary>Returns the workload's addresses that are set at or under the call's configuration key.</summary>
     private static SetAddress[] AddressesOf(CodeCall call, CodeHost host) =>
         call.Key is not { } key
             ? []

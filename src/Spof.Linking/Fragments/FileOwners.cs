@@ -1,11 +1,12 @@
 namespace Spof.Linking;
 
-/// <summary>Writes down who answers for the files that a report may name.</summary>
+/// <summary>Records the owners of the files that a report can reference.</summary>
 internal static class FileOwners
 {
-    /// <param name="repository">The repository without its owners.</param>
-    /// <param name="system">What was read of it.</param>
-    /// <param name="ownerOf">Who answers for a path; null for nobody.</param>
+    /// <summary>Returns the repository with its most common owner and the files that have a different owner.</summary>
+    /// <param name="repository">The repository without owners.</param>
+    /// <param name="system">The model that was read from the repository.</param>
+    /// <param name="ownerOf">Returns the owner of a path, or null if it has none.</param>
     public static SourceRepository Describe(SourceRepository repository, SystemModel system, Func<string, string?> ownerOf)
     {
         var evidence = system

@@ -1,12 +1,14 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Makes the ids and names of one repository unique among all: they begin with its name. Outside hosts, images, zones and regions stay as they are, and so
-/// are shared by all that name them.
+/// Makes the ids and names of one repository globally unique by prefixing them with its name. External hosts, images, zones and
+/// regions keep their ids, so that all repositories share them.
 /// </summary>
-/// <param name="repository">Name of the repository.</param>
-/// <param name="prefix">What the ids of a target begin with: the same, and the target where the repository has several.</param>
-/// <param name="hasOwnHosts">False where machines are the nodes of a cluster, which other repositories may name too.</param>
+/// <param name="repository">The name of the repository.</param>
+/// <param name="prefix">
+/// The prefix of a target's ids: the repository name, plus the target id if there are several targets.
+/// </param>
+/// <param name="hasOwnHosts">False if the machines are cluster nodes, which other repositories may also name.</param>
 internal sealed class FragmentIds(string repository, string prefix, bool hasOwnHosts)
 {
     private const string HostDomain = "domain:host/";
@@ -16,7 +18,7 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
             ? $"{HostDomain}{prefix}/{id[HostDomain.Length..]}"
             : Below(prefix, id);
 
-    /// <summary>That of a project, or of something in its code.</summary>
+    /// <summary>Qualifies the id of a project, or of an item in its code, with the repository name.</summary>
     public string CodeId(string id) => Below(repository, id);
 
     public string Path(string path) => $"{repository}/{path}";
@@ -31,16 +33,9 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
     public DeploymentTarget Apply(DeploymentTarget target) =>
         target with
         {
-            Components =
-            [
-                .. target.Components.Select(c =>
-                    target is not { StandsInFor: null, IsUnpublished: false } && c.CanFail && !OpenEnds.IsHost(c.Id)
-                        ? OfStandIn(Apply(c), target.StandsInFor)
-                        : Apply(c)
-                ),
-            ],
+            Components = [.. target.Components.Select(c => QualifyComponentOfTarget(c, target))],
             Dependencies = [.. target.Dependencies.Select(d => d with { From = Id(d.From), Targets = Ids(d.Targets) })],
-            Domains = [.. target.Domains.Select(d => d with { Id = Id(d.Id), Name = Id(d.Id) == d.Id ? d.Name : Name(d.Name) })],
+            Domains = [.. target.Domains.Select(QualifyDomain)],
             EntryPoints =
             [
                 .. target.EntryPoints.Select(e => e with { Id = Id(e.Id), Name = Name(e.Name), ComponentId = Id(e.ComponentId) }),
@@ -49,7 +44,7 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
             Unreached = Ids(target.Unreached),
         };
 
-    /// <summary>Without the values of its configuration.</summary>
+    /// <summary>Qualifies the ids and paths of a project, and removes its configuration values.</summary>
     public CodeProject Apply(CodeProject project) =>
         project with
         {
@@ -83,10 +78,7 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
     public Finding Apply(Finding finding) =>
         finding with
         {
-            NodeId =
-                finding.TargetId is null ? CodeId(finding.NodeId)
-                : finding.Nodes is [var one, var other] && one != other ? $"{Id(one)}+{Id(other)}"
-                : Id(finding.NodeId),
+            NodeId = QualifyFindingNodeId(finding),
             Nodes = Ids(finding.Nodes),
             Stops = Ids(finding.Stops),
             Survives = Ids(finding.Survives),
@@ -95,6 +87,26 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
             Services = [.. finding.Services.Select(s => s with { ServiceId = Id(s.ServiceId), Name = Name(s.Name) })],
         };
 
+    private string QualifyFindingNodeId(Finding finding)
+    {
+        if (finding.TargetId is null)
+        {
+            return CodeId(finding.NodeId);
+        }
+
+        return finding.Nodes is [var one, var other] && one != other ? $"{Id(one)}+{Id(other)}" : Id(finding.NodeId);
+    }
+
+    private Component QualifyComponentOfTarget(Component component, DeploymentTarget target)
+    {
+        var isDevelopmentOnly = target is not { StandsInFor: null, IsUnpublished: false };
+        return isDevelopmentOnly && component.CanFail && !OpenEnds.IsHost(component.Id)
+            ? OfStandIn(Apply(component), target.StandsInFor)
+            : Apply(component);
+    }
+
+    private string? QualifyOptionalId(string? id) => id is null ? null : Id(id);
+
     private static string Below(string start, string id) =>
         OpenEnds.IsHost(id)
         || id.StartsWith("image:", StringComparison.Ordinal)
@@ -102,7 +114,7 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
             ? id
             : $"{start}/{id}";
 
-    /// <summary>A developer's form shows what needs what, and not how many run.</summary>
+    /// <summary>Clears a component's redundancy. A development deployment shows dependencies but not instance counts.</summary>
     private static Component OfStandIn(Component component, string? format) =>
         component with
         {
@@ -123,7 +135,13 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
 
     private ImmutableArray<string> Ids(ImmutableArray<string> ids) => [.. ids.Select(Id)];
 
-    /// <summary>A name that begins with that of the repository is left as it is.</summary>
+    private Domain QualifyDomain(Domain domain)
+    {
+        var id = Id(domain.Id);
+        return domain with { Id = id, Name = id == domain.Id ? domain.Name : Name(domain.Name) };
+    }
+
+    /// <summary>Prefixes a display name with the repository name, unless it already starts with it.</summary>
     private string Name(string name) =>
         name.Split(' ', 2)[0] is var word && (word == repository || word.StartsWith(repository + "-", StringComparison.Ordinal))
             ? name
@@ -141,9 +159,9 @@ internal sealed class FragmentIds(string repository, string prefix, bool hasOwnH
                 Aliases = Ids(component.Aliases.RemoveAll(OpenEnds.IsHost)),
                 Name = Name(component.Name),
                 Repository = repository,
-                LivesOn = component.LivesOn is null ? null : Id(component.LivesOn),
-                PartOf = component.PartOf is null ? null : Id(component.PartOf),
-                ServedBy = component.ServedBy is null ? null : Id(component.ServedBy),
+                LivesOn = QualifyOptionalId(component.LivesOn),
+                PartOf = QualifyOptionalId(component.PartOf),
+                ServedBy = QualifyOptionalId(component.ServedBy),
                 Projects = [.. component.Projects.Select(CodeId)],
                 SharedParts = [.. component.SharedParts.Select(p => p with { Id = Id(p.Id) })],
                 Placements =

@@ -1,14 +1,16 @@
 namespace Spof.Linking;
 
-/// <summary>Joins the fragments of many repositories into one system with one graph. The order in which they come makes no difference.</summary>
+/// <summary>Merges the fragments of many repositories into one system with one graph, regardless of their order.</summary>
 public static class FragmentMerge
 {
-    /// <summary>Id of the only target of a merged system.</summary>
+    /// <summary>The id of the only target of a merged system.</summary>
     public const string Target = "merged";
 
-    /// <param name="fragments">One for each repository.</param>
-    /// <param name="settings">What <c>org.yml</c> says.</param>
-    /// <param name="asked">The repositories whose entry points are asked about; null for all.</param>
+    /// <summary>Merges fragments into one system model.</summary>
+    /// <param name="fragments">One fragment per repository.</param>
+    /// <param name="settings">The settings from <c>org.yml</c>.</param>
+    /// <param name="asked">The names of the repositories whose entry points are analyzed, or null for all.</param>
+    /// <returns>The merged system. It has one target, or none if no fragment has a target.</returns>
     public static SystemModel Merge(
         IEnumerable<Fragment> fragments,
         OrganizationSettings settings,
@@ -21,10 +23,13 @@ public static class FragmentMerge
         var scales = new ScaleJoins(providers, all);
         var target = systems.All(s => s.Targets.IsEmpty) ? null : new MergedGraph(all, providers, scales).Join(asked);
 
-        // A repository that was not read is missed like an average one of those that were.
+        // A repository that could not be read reduces coverage as much as an average repository contributes.
         var weight = target is null
             ? 1
             : Math.Max(1, (target.Coverage.Endpoints + target.Coverage.Values) / all.Count(f => f.Head.Error is null));
+        var gaps = all.SelectMany(f => f.Head.Error is null ? f.Body.System.Gaps : [NotRead(f.Head, weight)])
+            .Where(g => g.Subject != GapSubject.ScaleTarget || !scales.Applied.Contains(g.At));
+        var unmatchedRules = asked is null ? providers.Unmatched : [];
         return new SystemModel
         {
             Name = settings.System ?? "the system",
@@ -35,12 +40,8 @@ public static class FragmentMerge
             Targets = target is null ? [] : [target],
             Repositories = [.. all.Select(f => f.Body.System.Repositories.FirstOrDefault() ?? new(f.Head.Repository))],
             Inputs = [.. systems.SelectMany(s => s.Inputs)],
-            Gaps =
-            [
-                .. all.SelectMany(f => f.Head.Error is null ? f.Body.System.Gaps : [NotRead(f.Head, weight)])
-                    .Where(g => g.Subject != GapSubject.ScaleTarget || !scales.Applied.Contains(g.At)),
-            ],
-            Remarks = [.. systems.SelectMany(s => s.Remarks), .. asked is null ? providers.Unmatched : []],
+            Gaps = [.. gaps],
+            Remarks = [.. systems.SelectMany(s => s.Remarks), .. unmatchedRules],
             Assumptions = [.. systems.SelectMany(s => s.Assumptions).DistinctBy(a => a.Id)],
             Projects = [.. systems.SelectMany(s => s.Projects)],
             CodeFindings =
@@ -50,11 +51,14 @@ public static class FragmentMerge
         };
     }
 
-    /// <summary>What a change of some repositories can reach, told from the heads alone; rather one too many.</summary>
-    /// <param name="heads">Of all repositories; of those that have changed, the old and the new ones.</param>
-    /// <param name="changed">Names of those.</param>
-    /// <param name="settings">What <c>org.yml</c> says.</param>
-    /// <returns>They and all that need them in turn; and these with all that they need in turn.</returns>
+    /// <summary>Finds the repositories that a change can affect, using only the fragment heads. May include too many.</summary>
+    /// <param name="heads">The heads of all repositories, including both the old and the new head of each changed one.</param>
+    /// <param name="changed">The names of the changed repositories.</param>
+    /// <param name="settings">The settings from <c>org.yml</c>.</param>
+    /// <returns>
+    /// <c>Affected</c> holds the changed repositories and their transitive dependents. <c>Needed</c> holds those and their
+    /// transitive dependencies.
+    /// </returns>
     public static (IReadOnlySet<string> Affected, IReadOnlySet<string> Needed) Around(
         IReadOnlyCollection<FragmentHead> heads,
         IEnumerable<string> changed,
@@ -73,7 +77,7 @@ public static class FragmentMerge
         var edges = new HashSet<(string From, string To)>();
         foreach (var head in heads)
         {
-            // Code that runs elsewhere looks its short names up there.
+            // Code that runs in another repository resolves its short host names there.
             var isShared = head.Provides.Any(p => p.Kind is NameKind.Image or NameKind.Package);
             foreach (var need in head.Needs)
             {

@@ -2,13 +2,16 @@ using Spof.Text;
 
 namespace Spof.Linking;
 
-/// <summary>Lets the edges to hosts lead to what answers in other repositories. What no repository, or several, provide is listed as a call that leads nobody knows where.</summary>
-/// <param name="graph">The merged system, with the components of all repositories.</param>
-/// <param name="providers">Who provides what.</param>
-/// <param name="fragments">The repositories.</param>
+/// <summary>
+/// Redirects edges from host names to the components of other repositories that provide them. A name with no provider, or with
+/// several, is reported as an unresolved address.
+/// </summary>
+/// <param name="graph">The merged graph, which contains the components of all repositories.</param>
+/// <param name="providers">The index of the names that the repositories provide.</param>
+/// <param name="fragments">The fragments of all repositories.</param>
 internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IReadOnlyList<Fragment> fragments)
 {
-    /// <summary>Names that stand for other names; more than people write.</summary>
+    /// <summary>The maximum length of an alias chain to follow. Real chains are shorter.</summary>
     private const int MostAliases = 4;
 
     private const int MostNamed = 5;
@@ -21,7 +24,7 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
         .DistinctBy(n => n.Key)
         .ToDictionary(n => n.Key, n => n.Need);
 
-    /// <summary>Of the repositories that name one host, the one that says most about it.</summary>
+    /// <summary>The external hosts by id. If several repositories name a host, holds the most detailed component.</summary>
     private readonly Dictionary<string, Component> _outside = fragments
         .SelectMany(f => f.Body.System.Targets)
         .SelectMany(t => t.Components)
@@ -35,11 +38,11 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
     private readonly Dictionary<string, RouteIndex<ServedPart>> _routes = new(StringComparer.Ordinal);
     private readonly HashSet<(string Caller, string Host)> _counted = [];
 
-    /// <summary>Adds an edge of a repository's own graph.</summary>
+    /// <summary>Adds an edge from a repository's own graph.</summary>
     public void Add(string repository, Dependency edge) =>
         Add(repository, edge, id => _needs.GetValueOrDefault((repository, id)), isLookedUp: true);
 
-    /// <summary>Adds an edge of code that runs in a workload of that repository, and came there from another.</summary>
+    /// <summary>Adds an edge for code from another repository that runs in a workload of the given repository.</summary>
     public void Add(
         string repository,
         Dependency edge,
@@ -93,7 +96,7 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
         );
     }
 
-    /// <summary>Lists a name that leads to none or to several.</summary>
+    /// <summary>Reports a name that has no provider or several providers as an unresolved address.</summary>
     public void Leave(
         string caller,
         SharedName need,
@@ -106,16 +109,12 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
         string[] repositories = [.. possible.Select(p => p.Repository).Distinct()];
         var candidates =
             possible.Length > 0 || ProviderIndex.FamilyOf(need.Kind) != NameKind.Host ? possible : providers.Namesakes(name);
-        var reason =
-            possible.Length == 0 ? "no repository provides it"
-            : repositories is [var only] ? $"it is ambiguous: {possible.Length} components of '{only}' have this name"
-            : $"it is ambiguous: {string.Join(", ", repositories.Take(MostNamed))}{(repositories.Length > MostNamed ? $" and {repositories.Length - MostNamed} more" : "")} provide it";
+        var reason = DescribeUnresolvedName(possible.Length, repositories);
+        var namespaceHint = possible.Length == 0 && candidates.Any() ? ", or a 'namespace' under 'repositories'" : "";
         graph.AddUnlinked(
             new(
                 name,
-                reason
-                    + "; specify the provider under 'joins' in org.yml"
-                    + (possible.Length == 0 && candidates.Any() ? ", or a 'namespace' under 'repositories'" : ""),
+                reason + "; specify the provider under 'joins' in org.yml" + namespaceHint,
                 caller,
                 [.. candidates.Select(p => p.Name.NodeId).Distinct().Take(MostNamed)],
                 evidence
@@ -128,10 +127,27 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
         );
     }
 
-    /// <param name="repository">Where the caller runs.</param>
-    /// <param name="edge">The edge.</param>
-    /// <param name="needOf">The need that the id of a target stands for; null for a component of the repository.</param>
-    /// <param name="isLookedUp">True where the repository's own names were tried already.</param>
+    private static string DescribeUnresolvedName(int providerCount, string[] repositories)
+    {
+        if (providerCount == 0)
+        {
+            return "no repository provides it";
+        }
+
+        if (repositories is [var only])
+        {
+            return $"it is ambiguous: {providerCount} components of '{only}' have this name";
+        }
+
+        var remainder = repositories.Length > MostNamed ? $" and {repositories.Length - MostNamed} more" : "";
+        return $"it is ambiguous: {string.Join(", ", repositories.Take(MostNamed))}{remainder} provide it";
+    }
+
+    /// <summary>Resolves the host targets of an edge and adds the result to the graph.</summary>
+    /// <param name="repository">The repository in which the caller runs.</param>
+    /// <param name="edge">The edge to add.</param>
+    /// <param name="needOf">Returns the required name for a target id, or null for a component of the repository.</param>
+    /// <param name="isLookedUp">True if the repository's own names were already searched.</param>
     private void Add(string repository, Dependency edge, Func<string, SharedName?> needOf, bool isLookedUp)
     {
         var (targets, joined, findsMembers) = (new List<string>(), new List<Provider>(), edge.Targets.Length > 1);
@@ -158,11 +174,12 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
                 ? one
                 : null;
         ImmutableArray<string> ids = cluster is null ? [.. targets.Distinct()] : [cluster];
+        var providedAccess = joined is [{ Name.Serves: { } serves }] ? serves : edge.Reaches;
         var call = edge with
         {
             Targets = ids,
             Needed = Math.Min(edge.Needed, ids.Length),
-            Reaches = joined is [{ Name.Serves: { } serves }] ? serves : edge.Reaches,
+            Reaches = providedAccess,
             Evidence = joined.Count == 0 ? edge.Evidence : [.. edge.Evidence, .. joined[0].Evidence],
             BasePath = null,
             Route = null,
@@ -183,7 +200,7 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
         }
     }
 
-    /// <summary>Id of what answers; null where that is left open.</summary>
+    /// <summary>Returns the id of the component that provides a name, or null if the name is unresolved.</summary>
     private string? Resolve(
         string repository,
         SharedName need,
@@ -239,13 +256,25 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
         return need.NodeId;
     }
 
-    /// <summary>A repository's own name comes before that of any other; its own public address, which its scan has passed over, is none.</summary>
-    private static Provider[] OfOthers(Provider[] all, string repository, bool skipsOwn) =>
-        Array.FindAll(all, p => p.Repository == repository) is not [_, ..] own ? all
-        : skipsOwn ? Array.FindAll(all, p => p.Repository != repository)
-        : own;
+    /// <summary>
+    /// Returns the repository's own providers if it has any, or all providers otherwise. With <paramref name="skipsOwn"/>,
+    /// excludes its own providers instead, because its scan already rejected them.
+    /// </summary>
+    private static Provider[] OfOthers(Provider[] all, string repository, bool skipsOwn)
+    {
+        var ownProviders = Array.FindAll(all, p => p.Repository == repository);
+        if (ownProviders.Length == 0)
+        {
+            return all;
+        }
 
-    /// <summary>Of the routes of a host, those with the longest path that the call falls under; all of them where its path is not known, and those below it where only its start is.</summary>
+        return skipsOwn ? Array.FindAll(all, p => p.Repository != repository) : ownProviders;
+    }
+
+    /// <summary>
+    /// Returns the routes with the longest prefix that matches a path. Returns all routes if the path is unknown, and the routes
+    /// under it if only its start is known.
+    /// </summary>
     private static Provider[] ForPath(Provider[] all, string path, bool isWhole)
     {
         if (path.Length == 0 || Array.Exists(all, p => p.Name.Kind != NameKind.Route))
@@ -255,8 +284,11 @@ internal sealed class HostJoins(TargetGraph graph, ProviderIndex providers, IRea
 
         var fitting = Array.FindAll(all, p => RequestPath.FromPattern(p.Name.Path).Covers(RequestPath.FromPattern(path)));
         var longest = fitting.Select(p => RequestPath.FromPattern(p.Name.Path).Start.Length).DefaultIfEmpty().Max();
-        return fitting.Length > 0 ? Array.FindAll(fitting, p => RequestPath.FromPattern(p.Name.Path).Start.Length == longest)
-            : isWhole ? []
-            : Array.FindAll(all, p => RequestPath.FromPattern(path).Covers(RequestPath.FromPattern(p.Name.Path)));
+        if (fitting.Length > 0)
+        {
+            return Array.FindAll(fitting, p => RequestPath.FromPattern(p.Name.Path).Start.Length == longest);
+        }
+
+        return isWhole ? [] : Array.FindAll(all, p => RequestPath.FromPattern(path).Covers(RequestPath.FromPattern(p.Name.Path)));
     }
 }

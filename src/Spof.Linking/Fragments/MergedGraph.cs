@@ -1,6 +1,6 @@
 namespace Spof.Linking;
 
-/// <summary>The one graph of a merged system while it is put together.</summary>
+/// <summary>Builds the single graph of a merged system.</summary>
 internal sealed class MergedGraph
 {
     private readonly IReadOnlyList<Fragment> _fragments;
@@ -11,12 +11,15 @@ internal sealed class MergedGraph
     private readonly HostJoins _hosts;
     private readonly ScaleJoins _scales;
 
-    /// <summary>What stood for a program that another repository runs, or for a part of it; and the workload that does.</summary>
+    /// <summary>
+    /// Maps each program that another repository runs, and its route groups, to the id of the hosting workload.
+    /// </summary>
     private readonly Dictionary<string, string> _moved = new(StringComparer.Ordinal);
 
-    /// <param name="fragments">In the order of their names; at least one has a target.</param>
-    /// <param name="providers">Who provides what.</param>
-    /// <param name="scales">Autoscalers for workloads of other repositories.</param>
+    /// <summary>Creates a builder with an empty graph.</summary>
+    /// <param name="fragments">The fragments, ordered by repository name. At least one must have a target.</param>
+    /// <param name="providers">The index of the names that the repositories provide.</param>
+    /// <param name="scales">The autoscalers that target workloads of other repositories.</param>
     public MergedGraph(IReadOnlyList<Fragment> fragments, ProviderIndex providers, ScaleJoins scales)
     {
         (_fragments, _providers, _scales) = (fragments, providers, scales);
@@ -40,7 +43,8 @@ internal sealed class MergedGraph
         _hosts = new(_graph, providers, fragments);
     }
 
-    /// <param name="asked">The repositories whose entry points are asked about; null for all.</param>
+    /// <summary>Adds the components and edges of all fragments and returns the merged target.</summary>
+    /// <param name="asked">The names of the repositories whose entry points are analyzed, or null for all.</param>
     public DeploymentTarget Join(IReadOnlySet<string>? asked)
     {
         AddComponents();
@@ -137,7 +141,9 @@ internal sealed class MergedGraph
         return moved;
     }
 
-    /// <summary>Gives a workload the routes and the in-process state of the programs of other repositories that it runs.</summary>
+    /// <summary>
+    /// Returns a workload with the routes and in-process state of the other repositories' programs that it runs.
+    /// </summary>
     private static Component AddMovedCode(Component workload, IEnumerable<Component> moved) =>
         workload with
         {
@@ -160,7 +166,7 @@ internal sealed class MergedGraph
             );
         }
 
-        // What a program lacked where nothing deployed it is asked anew where it runs.
+        // A program's unresolved addresses are dropped if another repository runs it, because they are resolved again there.
         var open = target.Unlinked.ToLookup(u =>
             u.IsProject ? _code.RunnerOf($"{repository}/{u.From}") is null : !_moved.ContainsKey(u.From)
         );
@@ -179,7 +185,9 @@ internal sealed class MergedGraph
         }
     }
 
-    /// <summary>A class that no repository serves is left to the platform, as in a scan.</summary>
+    /// <summary>
+    /// Links routes to ingress controllers. A class without a provider is assumed to be served by the platform.
+    /// </summary>
     private void AddControllerEdges()
     {
         foreach (var (repository, need) in NeedsOf(NameKind.IngressClass))
@@ -215,7 +223,7 @@ internal sealed class MergedGraph
     private IEnumerable<(string Repository, SharedName Need)> NeedsOf(NameKind kind) =>
         _fragments.SelectMany(f => f.Body.Needs.Where(n => n.Kind == kind), (f, n) => (f.Head.Repository, n));
 
-    /// <summary>A catalog says that one uses another, and not whether it goes on without it; where an address shows the same, that stands.</summary>
+    /// <summary>Adds an edge of unknown strength for each catalog dependency that no address already shows.</summary>
     private void AddCatalogEdges()
     {
         var called = new Lazy<HashSet<(string, string)>>(() =>
@@ -256,7 +264,7 @@ internal sealed class MergedGraph
         }
     }
 
-    /// <summary>What was taken for an entry point only because nothing in its repository calls it is none where another entry point leads to it.</summary>
+    /// <summary>Returns the entry points, without inferred roots that another repository's entry point reaches.</summary>
     private ImmutableArray<EntryPoint> EntryPoints(IReadOnlySet<string>? asked)
     {
         var called = _graph

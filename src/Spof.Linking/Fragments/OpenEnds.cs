@@ -3,20 +3,20 @@ using Spof.Text;
 namespace Spof.Linking;
 
 /// <summary>
-/// What one target provides to other repositories and needs of them. A host that nothing here answers to becomes a component all the same, so that the edges to it are
-/// made as all others are; the merge puts what answers in its place.
+/// Collects the names that one target provides to other repositories and requires from them. An unresolved host becomes a
+/// placeholder component, so that its edges are built normally. The merge replaces it with its provider.
 /// </summary>
 internal sealed class OpenEnds(TargetGraph graph)
 {
     private const string Host = "host:";
 
-    /// <summary>Ids of the hosts that only a platform can answer to.</summary>
+    /// <summary>The ids of the hosts that only the platform's DNS can resolve.</summary>
     private readonly HashSet<string> _ofPlatform = new(StringComparer.Ordinal);
 
-    /// <summary>Of those, the ones of which some client stays with the member that it names.</summary>
+    /// <summary>The ids of the platform hosts that some client connects to without discovering other cluster members.</summary>
     private readonly HashSet<string> _direct = new(StringComparer.Ordinal);
 
-    /// <summary>And the ones that some address names without a namespace.</summary>
+    /// <summary>The ids of the platform hosts that some address names without a namespace.</summary>
     private readonly HashSet<string> _short = new(StringComparer.Ordinal);
 
     private readonly List<SharedName> _needs = [];
@@ -24,15 +24,16 @@ internal sealed class OpenEnds(TargetGraph graph)
     private HostResolver? _names;
     private IReadOnlyDictionary<string, string> _clusters = ImmutableDictionary<string, string>.Empty;
 
-    /// <summary>The groups of routes of its programs.</summary>
+    /// <summary>The route groups of the target's programs.</summary>
     public List<ServedPart> Parts { get; } = [];
 
+    /// <summary>The route groups of the target's programs and the routes of its proxies.</summary>
     public IEnumerable<ServedPart> AllParts =>
         Parts.Concat(
             ProxiedCalls.RoutesByProxy(graph).SelectMany(ways => ways, (_, way) => way with { NodeId = Called(way.NodeId) })
         );
 
-    /// <summary>Its workloads that run code, each once.</summary>
+    /// <summary>The target's workloads that run code, with the addresses of their containers combined.</summary>
     public IEnumerable<CodeHost> Hosts =>
         _hosts
             .Where(h => graph.Find(h.NodeId) is not null)
@@ -78,13 +79,15 @@ internal sealed class OpenEnds(TargetGraph graph)
 
     public static bool IsHost(string id) => id.StartsWith(Host, StringComparison.Ordinal);
 
-    /// <summary>True for a host that is not known to be somebody else's.</summary>
+    /// <summary>Returns true for the id of a host that is not a known third-party service.</summary>
     public static bool MayBeOurs(string id) =>
         IsHost(id) && HostClassifier.Classify(id[Host.Length..], HostContext.Empty).Class != HostClass.Saas;
 
-    /// <summary>The one spelling of a name that only a platform can answer to; null for any other host.</summary>
-    /// <param name="host">As it is written.</param>
-    /// <param name="space">The namespace of Kubernetes in which it is looked up; null elsewhere.</param>
+    /// <summary>
+    /// Returns the canonical form of a name that only the platform's DNS can resolve, or null for any other host.
+    /// </summary>
+    /// <param name="host">The host name as written.</param>
+    /// <param name="space">The Kubernetes namespace in which the name is resolved, or null outside Kubernetes.</param>
     public static string? PlatformName(string host, string? space) =>
         HostClassifier.Classify(HostText.WithoutEndpointName(host), HostContext.Empty).Class switch
         {
@@ -93,11 +96,13 @@ internal sealed class OpenEnds(TargetGraph graph)
             _ => null,
         };
 
-    /// <summary>Takes up how the target finds its own names.</summary>
+    /// <summary>Sets the resolver and the cluster membership that are used to list the target's own names.</summary>
     public void Offer(HostResolver names, IReadOnlyDictionary<string, string> clusterByMember) =>
         (_names, _clusters) = (names, clusterByMember);
 
-    /// <summary>Id of the component that stands for a name of the platform; null for any other host.</summary>
+    /// <summary>
+    /// Returns the id of the placeholder for a platform name, adding it if needed. Returns null for other hosts.
+    /// </summary>
     public string? Need(EndpointAddress address, Caller caller, Evidence at)
     {
         var isInSight = address.Host.Contains('.') && _names?.IsPlatformName(address.Host) == true;
@@ -106,7 +111,7 @@ internal sealed class OpenEnds(TargetGraph graph)
             return null;
         }
 
-        // A pod stands for its Service where the client goes on to the others.
+        // If the client discovers the other members, a pod name is equivalent to its Service.
         var findsMembers = caller.IsOfList || (!caller.IsDirect && ComponentKinds.FindsOtherMembers(caller.Technology));
         name = findsMembers && name.Split('.') is [_, var service, var space] ? $"{service}.{space}" : name;
         if (graph.Find(Host + name) is null)
@@ -128,7 +133,7 @@ internal sealed class OpenEnds(TargetGraph graph)
         return Host + name;
     }
 
-    /// <summary>A container that runs code of this repository, and with it that of packages.</summary>
+    /// <summary>Records a container that runs code from this repository, and the packages that the code references.</summary>
     public void AddProgram(string id, string scope, IEnumerable<CodeProject> closure, EffectiveConfiguration configuration)
     {
         _hosts.Add(new(id, SpaceOf(scope), AddressesIn(configuration), []));
@@ -146,7 +151,7 @@ internal sealed class OpenEnds(TargetGraph graph)
         );
     }
 
-    /// <summary>A container whose code is not here.</summary>
+    /// <summary>Records a container whose image may be built from another repository.</summary>
     public void AddImage(string id, string scope, ContainerDeclaration container)
     {
         if (
@@ -168,24 +173,29 @@ internal sealed class OpenEnds(TargetGraph graph)
 
     private string? SpaceOf(string scope) => IsKubernetes ? scope : null;
 
-    /// <summary>Who calls a program by its name may mean any of its routes.</summary>
+    /// <summary>Returns the id that a caller of a program depends on: its "any route" component if it has one.</summary>
     private string Called(string id) => graph.Find(id + RouteGroups.AnyRoute)?.Id ?? id;
 
     private IEnumerable<SharedName> Names() =>
         from name in graph.Declaration.Names
-        let found = _names!.Find(name.Name, name.Scope) is { } id ? graph.Find(id) : null
+        let found = FindNamedComponent(name)
         where found is not null
         from spelling in name.OtherNames.Prepend(name.Name).Where(n => n.Contains('.') || !graph.Declaration.IsCloud)
-        select new SharedName(
-            found.Kind.IsStore() ? NameKind.Database : NameKind.Host,
-            (PlatformName(spelling, SpaceOf(name.Scope)) ?? spelling).ToLowerInvariant(),
-            Called(found.Id),
-            name.At
-        )
+        select CreateProvidedHostName(name, spelling, found);
+
+    private Component? FindNamedComponent(NameDeclaration name) =>
+        _names!.Find(name.Name, name.Scope) is { } id ? graph.Find(id) : null;
+
+    private SharedName CreateProvidedHostName(NameDeclaration name, string spelling, Component component)
+    {
+        var kind = component.Kind.IsStore() ? NameKind.Database : NameKind.Host;
+        var host = (PlatformName(spelling, SpaceOf(name.Scope)) ?? spelling).ToLowerInvariant();
+        return new SharedName(kind, host, Called(component.Id), name.At)
         {
             Serves = name.Serves == Access.Both ? null : name.Serves,
-            Cluster = _clusters.GetValueOrDefault(found.Id),
+            Cluster = _clusters.GetValueOrDefault(component.Id),
         };
+    }
 
     private IEnumerable<SharedName> Routes() =>
         from route in graph.Declaration.Routes
@@ -201,15 +211,15 @@ internal sealed class OpenEnds(TargetGraph graph)
         where controller is not null
         select new SharedName(NameKind.IngressClass, served.Name, controller.Id, served.At);
 
-    /// <summary>The workloads whose redundancy an autoscaler of another repository could take away.</summary>
+    /// <summary>Returns the workloads whose redundancy an autoscaler in another repository could remove.</summary>
     private IEnumerable<SharedName> Scalable() =>
         from workload in graph.Declaration.Workloads
         where IsKubernetes && workload is { Instances.Min: > 1, Scaling: null }
         let component = graph.Find(workload.Id)
-        where component?.Instances == workload.Instances // What the user states stands.
+        where component?.Instances == workload.Instances // A count configured by the user takes precedence.
         select SharedName.OfScale(workload.SourceKind, workload.Name, workload.Scope, component!.Id, workload.InstancesAt);
 
-    /// <summary>A sidecar finds an app by its id as DNS finds a Service.</summary>
+    /// <summary>Returns the Dapr app ids as host names, because a sidecar resolves them the way DNS resolves a Service.</summary>
     private IEnumerable<SharedName> DaprApps() =>
         from app in graph.DaprApps
         let name = PlatformName(app.Dapr!.AppId.ToLowerInvariant(), SpaceOf(app.Scope))

@@ -2,7 +2,7 @@ using Spof.Text;
 
 namespace Spof.Linking;
 
-/// <summary>A repository that was linked as one part of a larger system.</summary>
+/// <summary>Represents a repository that was linked as one part of a larger system.</summary>
 public sealed class OpenSystem
 {
     private readonly (DeploymentTarget Target, OpenEnds Ends)[] _judged;
@@ -11,16 +11,18 @@ public sealed class OpenSystem
     internal OpenSystem(SystemModel system, OpenEnds[] ends, string? environment) =>
         (System, _judged, _environment) = (system, [.. system.JudgedTargets.Zip(ends)], environment);
 
-    /// <summary>With the ids that a scan gives, and a component for each host that is left to others.</summary>
+    /// <summary>
+    /// The repository's model, with unqualified ids and a placeholder for each host expected in another repository.
+    /// </summary>
     public SystemModel System { get; }
 
-    /// <summary>The fragment. Its places get the name of the repository when it is stored.</summary>
-    /// <param name="head">Who it is.</param>
-    /// <param name="found">What the analysis of <see cref="System"/> found.</param>
-    /// <param name="judged">The same with the risks that somebody has taken.</param>
-    /// <param name="settings">What <c>spof.yml</c> says.</param>
-    /// <param name="catalog">The entities of Backstage that the repository declares.</param>
-    /// <param name="codeOwner">Who CODEOWNERS names for a path; null for nobody.</param>
+    /// <summary>Creates the repository's fragment. Source locations get the repository name later, when it is stored.</summary>
+    /// <param name="head">The identity of the repository.</param>
+    /// <param name="found">The findings from the analysis of <see cref="System"/>.</param>
+    /// <param name="judged">The same findings with their risk acceptances applied.</param>
+    /// <param name="settings">The settings from <c>spof.yml</c>.</param>
+    /// <param name="catalog">The Backstage entities that the repository declares.</param>
+    /// <param name="codeOwner">Returns the owner of a path according to CODEOWNERS, or null if it has none.</param>
     public Fragment ToFragment(
         FragmentHead head,
         IEnumerable<Finding> found,
@@ -156,7 +158,10 @@ public sealed class OpenSystem
                 .ThenBy(n => n.NodeId, StringComparer.Ordinal),
         ];
 
-    /// <summary>As inside of one repository, an image is called after its project or the folder of that; the only program of a repository also after the repository.</summary>
+    /// <summary>
+    /// Returns the package name of a library, or the image names of a program: its assembly name, its project name and, for the
+    /// only program, the repository name.
+    /// </summary>
     private static IEnumerable<SharedName> NamesOf(CodeProject project, string repository, bool isOnlyProgram, string id)
     {
         var at = new Evidence(EvidenceLayer.Code, new(project.Path, 1), project.AssemblyName);
@@ -171,7 +176,7 @@ public sealed class OpenSystem
             : names.Select(name => new SharedName(NameKind.Image, NameLikeness.Normalise(name), id, at));
     }
 
-    /// <summary>What shared code may lead to, wherever it runs.</summary>
+    /// <summary>Returns the hosts and packages that shared code requires regardless of where it runs.</summary>
     private static IEnumerable<SharedName> NeedsOf(CodeProject project, SharedCode code) =>
         code
             .Calls.SelectMany(
@@ -193,7 +198,7 @@ public sealed class OpenSystem
                 ))
             );
 
-    /// <summary>The libraries of the product, and its programs that no manifest here deploys.</summary>
+    /// <summary>Returns the production libraries, and the programs that no manifest in this repository deploys.</summary>
     private IEnumerable<CodeProject> SharedProjects()
     {
         var deployed = _judged
@@ -222,24 +227,38 @@ public sealed class OpenSystem
                 .. from dependency in closure.SelectMany(p => p.Dependencies).Select(needs.Apply)
                 let address = DaprEdges.IsCall(dependency) ? new() : configuration.Choose(dependency.Address)
                 let setting = configuration.SettingOf(address)
-                let isOpen = !dependency.AlternativeTo.IsEmpty || dependency.Unknowns.Any(u => u.What == Unknown.Strength)
                 where dependency is { Phase: not 0, Evidence.IsEmpty: false }
                 select new CodeCall(
                     dependency.Name,
-                    address is { Origin: AddressOrigin.ServiceDiscovery, Endpoints: [var named, ..] }
-                            ? "services:" + HostText.WithoutEndpointName(named.Host)
-                        : address.Key is { } key ? ConfigurationKey.Normalize(key)
-                        : null,
+                    GetAddressKey(address),
                     setting?.Endpoints ?? address.Endpoints,
                     dependency.Technology,
-                    dependency.Strength == Strength.Soft ? Strength.Soft
-                        : isOpen ? Strength.Unknown
-                        : Strength.Hard,
+                    GetCallStrength(dependency),
                     dependency.Phase,
                     [dependency.Evidence[0], .. setting?.Evidence ?? []]
                 ),
             ],
             [.. closure.SelectMany(p => p.Packages).Select(id => id.ToLowerInvariant()).Distinct().Order(StringComparer.Ordinal)]
         );
+    }
+
+    private static string? GetAddressKey(CodeAddress address) =>
+        address switch
+        {
+            { Origin: AddressOrigin.ServiceDiscovery, Endpoints: [var named, ..] } => "services:"
+                + HostText.WithoutEndpointName(named.Host),
+            { Key: { } key } => ConfigurationKey.Normalize(key),
+            _ => null,
+        };
+
+    private static Strength GetCallStrength(CodeDependency dependency)
+    {
+        if (dependency.Strength == Strength.Soft)
+        {
+            return Strength.Soft;
+        }
+
+        var isUnknown = !dependency.AlternativeTo.IsEmpty || dependency.Unknowns.Any(u => u.What == Unknown.Strength);
+        return isUnknown ? Strength.Unknown : Strength.Hard;
     }
 }

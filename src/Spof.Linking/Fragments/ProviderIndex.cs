@@ -1,12 +1,12 @@
 namespace Spof.Linking;
 
-/// <summary>A name with the repository that provides it.</summary>
+/// <summary>Pairs a shared name with the repository that provides it.</summary>
 internal sealed record Provider(string Repository, SharedName Name)
 {
-    /// <summary>The rule of <c>org.yml</c> by which it answers; null where the names are the same.</summary>
+    /// <summary>The <c>org.yml</c> rule that selected this provider, or null if the names matched directly.</summary>
     public JoinRule? Rule { get; init; }
 
-    /// <summary>What shows that it answers.</summary>
+    /// <summary>The evidence for the match: the rule, if any, and the declaration of the name.</summary>
     public Evidence[] Evidence =>
         [
             .. Rule is null ? (Evidence[])[] : [new(EvidenceLayer.Config, Rule.At, $"joins: {Rule.Need} → {Rule.Provider}")],
@@ -17,7 +17,9 @@ internal sealed record Provider(string Repository, SharedName Name)
         ];
 }
 
-/// <summary>Finds who provides a name: by the same name, and where that gives none or several, by the rules of <c>org.yml</c>. Nothing is guessed.</summary>
+/// <summary>
+/// Finds the providers of a name by exact match. If there is none or more than one, applies the rules in <c>org.yml</c>.
+/// </summary>
 internal sealed class ProviderIndex
 {
     private const string NoNamespace = ".default";
@@ -65,7 +67,7 @@ internal sealed class ProviderIndex
         ];
     }
 
-    /// <summary>Statements of <c>org.yml</c> that apply to nothing; asked when all is joined.</summary>
+    /// <summary>A remark for each <c>org.yml</c> rule that matched nothing. Valid only after all names are resolved.</summary>
     public IEnumerable<Remark> Unmatched =>
         _settings
             .Joins.Except(_used)
@@ -81,10 +83,10 @@ internal sealed class ProviderIndex
                     .Select(rule => new Remark(rule.At, $"no repository is named '{rule.Match}'"))
             );
 
-    /// <summary>A name of DNS is one name, whatever answers to it.</summary>
+    /// <summary>Returns the kind under which a name is indexed. Hosts, databases and routes are all indexed as hosts.</summary>
     public static NameKind FamilyOf(NameKind kind) => kind is NameKind.Database or NameKind.Route ? NameKind.Host : kind;
 
-    /// <summary>The name with the namespace that <c>org.yml</c> gives the manifests of the repository that name none.</summary>
+    /// <summary>Replaces the "default" namespace in a name with the one that <c>org.yml</c> assigns to the repository.</summary>
     public string Spelled(string repository, NameKind kind, string name) =>
         FamilyOf(kind) is NameKind.Host or NameKind.Scale
         && name.EndsWith(NoNamespace, StringComparison.Ordinal)
@@ -92,24 +94,26 @@ internal sealed class ProviderIndex
             ? $"{name[..^NoNamespace.Length]}.{space}"
             : name;
 
-    /// <summary>True for <c>name.namespace</c> in a namespace in which some repository has a Service.</summary>
+    /// <summary>Returns true for a <c>name.namespace</c> host if some repository has a Service in that namespace.</summary>
     public bool IsInCluster(string host) => host.Split('.') is [_, var space] && _spaces.Contains(space);
 
-    /// <summary>The hosts whose first label is that of this one: the same name in other namespaces.</summary>
+    /// <summary>
+    /// Returns the providers of hosts that have the same first label, such as the same name in other namespaces.
+    /// </summary>
     public IEnumerable<Provider> Namesakes(string host) => _hostsByFirstLabel[FirstLabel(host)];
 
-    /// <summary>All that provide just this name, where no rule has a say.</summary>
+    /// <summary>Returns the providers of exactly this name, without applying join rules or wildcards.</summary>
     public IEnumerable<Provider> Exactly(string repository, SharedName need) =>
         _byName[(FamilyOf(need.Kind), Spelled(repository, need.Kind, need.Name))];
 
-    /// <summary>All that may be meant; one, where the join is certain.</summary>
-    /// <param name="repository">Who needs it.</param>
-    /// <param name="kind">What is needed.</param>
-    /// <param name="name">Its name, with the namespace in which it is looked up.</param>
-    /// <param name="choose">Leaves out those that cannot be meant.</param>
+    /// <summary>Returns the candidate providers of a name. A single result means that the match is unambiguous.</summary>
+    /// <param name="repository">The repository that requires the name.</param>
+    /// <param name="kind">The kind of the name.</param>
+    /// <param name="name">The name, including the namespace in which it is resolved.</param>
+    /// <param name="choose">Removes the candidates that cannot match.</param>
     public Provider[] Find(string repository, NameKind kind, string name, Func<Provider[], Provider[]> choose)
     {
-        // The name of a service of Compose counts in its own project; whether another shares its network, only a rule can say.
+        // A Compose service name is local to its project. Only a rule can specify that another project shares its network.
         var isLocal = FamilyOf(kind) == NameKind.Host && !name.Contains('.');
         var same = _byName[(FamilyOf(kind), name)];
         var named = choose([
@@ -141,7 +145,7 @@ internal sealed class ProviderIndex
         return named;
     }
 
-    /// <summary>All that <see cref="Find"/> could answer, whatever is left out.</summary>
+    /// <summary>Returns providers from every repository that <see cref="Find"/> could select with any filter.</summary>
     public IEnumerable<Provider> Possible(string repository, BareName need) =>
         new[] { Spelled(repository, need.Kind, need.Name), need.Name }
             .Distinct()
@@ -159,7 +163,9 @@ internal sealed class ProviderIndex
 
     private static string FirstLabel(string host) => host.IndexOf('.') is > 0 and var dot ? host[..dot] : host;
 
-    /// <summary>People write a host with the domain of the cluster, and an image with its punctuation.</summary>
+    /// <summary>
+    /// Returns true if a rule's pattern matches a name, ignoring the cluster domain and image name punctuation.
+    /// </summary>
     private static bool Fits(string pattern, NameKind kind, string name) =>
         IdPattern.Matches(
             kind == NameKind.Image
@@ -168,7 +174,7 @@ internal sealed class ProviderIndex
             name
         );
 
-    /// <summary>A cloud chooses a part of the hosts that it makes, and an Ingress may be for all hosts of a domain.</summary>
+    /// <summary>Returns the providers whose wildcard host, such as a cloud-generated name or an Ingress host, matches.</summary>
     private IEnumerable<Provider> Patterns(NameKind kind, string name) =>
         FamilyOf(kind) == NameKind.Host
             ? _patternsByFirstLabel[FirstLabel(name)]

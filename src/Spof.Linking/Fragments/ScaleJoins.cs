@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Applies autoscalers to the workloads of other repositories, where they let fewer instances run. Whether more could run is not told here: their volumes may forbid
-/// it. The members of a replicated store are not counted anew either.
+/// Applies autoscalers to workloads of other repositories if they lower the minimum instance count. A higher count is ignored,
+/// because the workload's volumes may prevent it. Replicated stores are not changed.
 /// </summary>
 internal sealed class ScaleJoins(ProviderIndex providers, IEnumerable<Fragment> fragments)
 {
@@ -14,7 +14,7 @@ internal sealed class ScaleJoins(ProviderIndex providers, IEnumerable<Fragment> 
         select (need.NodeId, provider.Name)
     ).ToLookup(s => s.NodeId, s => s.Name, StringComparer.Ordinal);
 
-    /// <summary>Places of the autoscalers that have been applied.</summary>
+    /// <summary>The source positions of the autoscalers that have been applied.</summary>
     public HashSet<SourcePosition> Applied { get; } = [];
 
     public Component Apply(Component component)
@@ -29,12 +29,13 @@ internal sealed class ScaleJoins(ProviderIndex providers, IEnumerable<Fragment> 
         }
 
         Applied.Add(scale.At.At);
+        ImmutableArray<Placement> placements = instances.Min is { } n
+            ? [.. component.Placements.Select(p => OfFewer(p, component.Instances.Min, n))]
+            : [];
         return component with
         {
             Instances = instances,
-            Placements = instances.Min is { } n
-                ? [.. component.Placements.Select(p => OfFewer(p, component.Instances.Min, n))]
-                : [],
+            Placements = placements,
             Evidence = [scale.At, .. component.Evidence],
             Unknowns = instances is { IsExact: false, Reason: { } reason }
                 ? component.Unknowns.Add(new("instances", reason, scale.At.At))
@@ -42,21 +43,38 @@ internal sealed class ScaleJoins(ProviderIndex providers, IEnumerable<Fragment> 
         };
     }
 
-    /// <summary>What held all instances together still does, and no domain holds more than before.</summary>
-    private static Placement OfFewer(Placement placement, int? before, int n) =>
-        placement switch
+    /// <summary>
+    /// Returns a placement for fewer instances. Instances that shared one failure domain still do, and no domain gains instances.
+    /// </summary>
+    private static Placement OfFewer(Placement placement, int? before, int n)
+    {
+        if (n == before)
         {
-            _ when n == before => placement,
-            { Shares: [var only] } => placement with { Shares = [only with { Instances = n }] },
-            { Shares: [], Together.Min: var least } when least == before => placement with { Together = Count.Exactly(n) },
-            _ => placement with
-            {
-                Shares = [],
-                Together = Math.Min(n, placement.Shares.Max(s => (int?)s.Instances) ?? placement.Together.Max ?? n)
-                    is > 1
-                        and var most
-                    ? Count.Between(1, most, placement.Together.Reason ?? "the placement of the remaining instances is unknown")
+            return placement;
+        }
+
+        if (placement.Shares is [var only])
+        {
+            return placement with { Shares = [only with { Instances = n }] };
+        }
+
+        if (placement is { Shares: [], Together.Min: var least } && least == before)
+        {
+            return placement with { Together = Count.Exactly(n) };
+        }
+
+        var maxTogether = Math.Min(n, placement.Shares.Max(s => (int?)s.Instances) ?? placement.Together.Max ?? n);
+        return placement with
+        {
+            Shares = [],
+            Together =
+                maxTogether > 1
+                    ? Count.Between(
+                        1,
+                        maxTogether,
+                        placement.Together.Reason ?? "the placement of the remaining instances is unknown"
+                    )
                     : Count.Exactly(1),
-            },
         };
+    }
 }

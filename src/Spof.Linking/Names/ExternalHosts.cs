@@ -2,12 +2,12 @@ using Spof.Text;
 
 namespace Spof.Linking;
 
-/// <summary>Components for hosts outside the target, made when something needs them.</summary>
+/// <summary>Creates components for hosts outside the target on demand.</summary>
 internal static class ExternalHosts
 {
     /// <summary>
-    /// The component of an outside host; null for hosts that are nobody's dependency: the machine itself, documentation,
-    /// placeholders, addresses to listen on, and names that only the platform could answer to where a manifest shows one.
+    /// Returns the id of an external host's component, adding it if needed. Returns null for hosts that are never dependencies:
+    /// loopback and bind addresses, documentation names, placeholders and, if the target has manifests, platform-internal names.
     /// </summary>
     public static string? GetOrAdd(TargetGraph graph, EndpointAddress address, string? technology, Evidence at)
     {
@@ -32,7 +32,7 @@ internal static class ExternalHosts
         return id;
     }
 
-    /// <summary>The component of an outside host that the user states: it exists, whatever its name looks like.</summary>
+    /// <summary>Returns the id of the component for a host that the user declares, adding it regardless of its name.</summary>
     public static string GetOrAddStated(TargetGraph graph, string host, Evidence at)
     {
         var id = "host:" + host;
@@ -82,7 +82,7 @@ internal static class ExternalHosts
         );
     }
 
-    /// <summary>Null for a host that is nobody's dependency.</summary>
+    /// <summary>Infers the kind of component behind a host. Returns null for a host that is never a dependency.</summary>
     private static ComponentKind? KindOf(EndpointAddress address, string? technology, HostClass host) =>
         host switch
         {
@@ -96,8 +96,14 @@ internal static class ExternalHosts
             _ => null,
         };
 
-    public static ComponentKind KindOf(EndpointAddress address, string? technology) =>
-        technology is { } t && ComponentKinds.OfClient(t) is { } byClient ? byClient.Kind
-        : address.Port is { } port && ComponentKinds.OfPort(port) is { } byPort ? byPort.Kind
-        : ComponentKind.Workload;
+    /// <summary>Infers the kind of component behind an address from the client technology, then from the port.</summary>
+    public static ComponentKind KindOf(EndpointAddress address, string? technology)
+    {
+        if (technology is not null && ComponentKinds.OfClient(technology) is { } byClient)
+        {
+            return byClient.Kind;
+        }
+
+        return address.Port is { } port && ComponentKinds.OfPort(port) is { } byPort ? byPort.Kind : ComponentKind.Workload;
+    }
 }

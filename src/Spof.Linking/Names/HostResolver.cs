@@ -2,7 +2,7 @@ using System.IO.Enumeration;
 
 namespace Spof.Linking;
 
-/// <summary>Finds the component that answers to a host name inside one target.</summary>
+/// <summary>Resolves host names to the components of one target.</summary>
 internal sealed class HostResolver
 {
     private readonly TargetGraph _graph;
@@ -12,10 +12,10 @@ internal sealed class HostResolver
     private readonly Dictionary<(string Scope, string Name), NameDeclaration> _withListedPorts = [];
     private readonly HashSet<string> _scopes = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Hosts of which a cloud chooses a part, with a star for that, by their first label.</summary>
+    /// <summary>The host patterns in which '*' stands for a cloud-generated part, by their first label.</summary>
     private readonly ILookup<string, string> _patterns;
 
-    /// <summary>Names that stand for another name, until that one is looked up.</summary>
+    /// <summary>The aliases of other names that have not been resolved yet.</summary>
     private readonly Dictionary<(string Scope, string Name), NameDeclaration> _aliases = [];
 
     public HostResolver(TargetGraph graph)
@@ -49,7 +49,7 @@ internal sealed class HostResolver
         }
     }
 
-    /// <summary>Id of the component behind the host as seen from the scope; null when none of the target's answers to it.</summary>
+    /// <summary>Returns the id of the component that a host resolves to from a scope, or null if the target has none.</summary>
     public string? Find(string host, string scope)
     {
         if (
@@ -97,18 +97,20 @@ internal sealed class HostResolver
         return address.Port is { } port && service?.Ports.All(p => p.Port != port) == true ? service : null;
     }
 
-    /// <summary><c>orders.shop</c> of <c>orders.shop.svc.cluster.local</c>.</summary>
+    /// <summary>Removes the cluster domain, so that <c>orders.shop.svc.cluster.local</c> becomes <c>orders.shop</c>.</summary>
     public static string WithoutClusterDomain(string host) =>
         Strip(Strip(Strip(host, ".svc.cluster.local"), ".svc.cluster"), ".svc");
 
-    /// <summary>True when the text could be a name in this target: a name without dots, or of the platform's DNS.</summary>
+    /// <summary>Returns true if the host could be internal to this target: it has no dots or uses the platform's DNS.</summary>
     public bool IsPlatformName(string host) =>
         !host.Contains('.', StringComparison.Ordinal)
         || host.EndsWith(".svc", StringComparison.OrdinalIgnoreCase)
         || host.EndsWith(".cluster.local", StringComparison.OrdinalIgnoreCase)
         || (host.Split('.') is [_, var scope] && _scopes.Contains(scope));
 
-    /// <summary>What the address reaches of a store with roles: -ro names serve reads only.</summary>
+    /// <summary>
+    /// Returns the access that a host name provides to a replicated store. For example, "-ro" names are read-only.
+    /// </summary>
     public Access Serves(string host, string scope) =>
         _serves.TryGetValue(scope.ToLowerInvariant() + "/" + host.Split('.')[0].ToLowerInvariant(), out var access)
             ? access
@@ -139,7 +141,7 @@ internal sealed class HostResolver
         }
     }
 
-    /// <summary>The only workload behind the name, or a component that needs any one of several.</summary>
+    /// <summary>Returns the id of the only workload behind a name, or of a new component that needs any one of several.</summary>
     private string? TargetOf(NameDeclaration name)
     {
         var behind = name.WorkloadIds.Select(w => _graph.Find(w)).OfType<Component>().DistinctBy(c => c.Id).ToArray();
@@ -181,7 +183,7 @@ internal sealed class HostResolver
             return id;
         }
 
-        // An alias is taken out before it is followed, so one that leads back to itself leads nowhere.
+        // Remove an alias before following it, so that a circular alias resolves to null.
         if (
             !_aliases.Remove(key, out var alias)
             || (
@@ -200,7 +202,9 @@ internal sealed class HostResolver
         return target;
     }
 
-    /// <summary>A pod of a StatefulSet by its stable name, <c>orders-db-0.orders-db</c>.</summary>
+    /// <summary>
+    /// Resolves a StatefulSet pod name, such as <c>orders-db-0.orders-db</c>, to the component behind its Service.
+    /// </summary>
     private string? PodOf(string scope, string service, string pod) =>
         pod.LastIndexOf('-') is > 0 and var dash && int.TryParse(pod.AsSpan(dash + 1), out _) ? Lookup(scope, service) : null;
 

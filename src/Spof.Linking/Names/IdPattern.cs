@@ -2,7 +2,7 @@ using System.IO.Enumeration;
 
 namespace Spof.Linking;
 
-/// <summary>Ids as users write them: exact, or with '*' for any run of characters.</summary>
+/// <summary>Matches ids against user-written patterns, in which '*' matches any sequence of characters.</summary>
 internal static class IdPattern
 {
     public static bool IsPattern(string text) => text.Contains('*', StringComparison.Ordinal);

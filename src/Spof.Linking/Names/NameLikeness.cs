@@ -1,17 +1,19 @@
 namespace Spof.Linking;
 
-/// <summary>How alike two names are, for candidates and for links that are marked inferred.</summary>
+/// <summary>Normalizes names so that similar names compare equal. Used for suggestions and inferred links.</summary>
 internal static class NameLikeness
 {
     private static readonly string[] Fillers = ["service", "api", "svc", "app", "web", "server", "host", "worker", "deployment"];
 
-    /// <summary>Lower case, letters and digits only.</summary>
+    /// <summary>Returns the name in lowercase with only its letters and digits.</summary>
     public static string Normalise(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();
 
-    /// <summary>The name without the words that say only that it is a service: <c>Orders.Api</c> and <c>orders-service</c> are alike.</summary>
+    /// <summary>
+    /// Removes generic suffixes, so that <c>Orders.Api</c> and <c>orders-service</c> both become <c>orders</c>.
+    /// </summary>
     public static string Core(string name) => Without(Fillers, name);
 
-    /// <summary>The name of a connection without the words that say only that it is one.</summary>
+    /// <summary>Normalizes a connection name and removes generic suffixes such as "connection" and "db".</summary>
     public static string Stem(string name) => Without(["string", "connection", "context", "database", "db"], name);
 
     private static string Without(string[] fillers, string name)

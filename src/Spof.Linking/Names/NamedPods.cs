@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Single pods of a StatefulSet that callers name (<c>orders-db-0.orders-db</c>), and single instances of a cloud's cluster. Such a caller does not see the others, so
-/// that the pod is a component of its own for it.
+/// Creates components for StatefulSet pods (<c>orders-db-0.orders-db</c>) and cloud cluster instances that callers address
+/// directly. Such a caller cannot fail over to the other instances.
 /// </summary>
 internal sealed class NamedPods(TargetGraph graph)
 {
@@ -11,10 +11,12 @@ internal sealed class NamedPods(TargetGraph graph)
         .Declaration.Names.Where(n => n.Pod is not null)
         .ToLookup(n => n.Name, StringComparer.Ordinal);
 
-    /// <summary>Id of the pod where the host names one of several; else that of the workload.</summary>
-    /// <param name="workload">Id of the component that the host leads to.</param>
-    /// <param name="host">The host.</param>
-    /// <param name="caller">Who names it; a pod names its neighbours to join them.</param>
+    /// <summary>
+    /// Returns the id of the pod if the host names one of several instances; otherwise, the id of the workload.
+    /// </summary>
+    /// <param name="workload">The id of the component that the host resolves to.</param>
+    /// <param name="host">The host name.</param>
+    /// <param name="caller">The caller. A workload that names its own pods, to form a cluster, gets no pod component.</param>
     public string Named(string workload, string host, Caller caller)
     {
         if (
@@ -57,7 +59,7 @@ internal sealed class NamedPods(TargetGraph graph)
         return id;
     }
 
-    /// <summary>Id of the workload that a named pod is one of; null for everything else.</summary>
+    /// <summary>Returns the id of the workload that a pod component belongs to, or null for any other id.</summary>
     public string? WorkloadOf(string id) => _workloads.GetValueOrDefault(id);
 
     private string? PodAt(string host, Component component) =>

@@ -3,24 +3,27 @@ using Spof.Text;
 namespace Spof.Linking;
 
 /// <summary>
-/// Projects that a host is called after where nothing declares the name: <c>http://catalog</c> is the project Catalog. That is inferred, and
-/// a project that nothing deploys becomes a component of which nobody knows how many instances run.
+/// Infers that an undeclared host refers to the project of the same name: <c>http://catalog</c> is the project Catalog. A project
+/// that nothing deploys becomes a component with an unknown instance count.
 /// </summary>
 internal sealed class NamedProjects(TargetGraph graph, ProjectMatcher matcher)
 {
     private readonly List<(CodeProject Project, string Scope)> _added = [];
     private ILookup<string, string>? _runBy;
 
-    /// <summary>Projects that are components only because something calls them by their names, each with the scope of its first caller.</summary>
+    /// <summary>
+    /// The projects that became components only because they are called by name, with the first caller's scope.
+    /// </summary>
     public IReadOnlyList<(CodeProject Project, string Scope)> Added => _added;
 
-    /// <param name="host">A name that only the platform could answer to.</param>
-    /// <param name="caller">Who calls it.</param>
-    /// <param name="at">The location that names it: of equal names the nearest is meant.</param>
-    /// <returns>Id of the component; null where the name is that of no project, or several workloads run it.</returns>
+    /// <summary>Finds the component that runs the project that a host is named after.</summary>
+    /// <param name="host">A name that only the platform's DNS could resolve.</param>
+    /// <param name="caller">The component that calls the host.</param>
+    /// <param name="at">The location of the address. If several projects match, the nearest one is used.</param>
+    /// <returns>The id of the component, or null if no project matches or several workloads run it.</returns>
     public string? Find(string host, Caller caller, SourcePosition at)
     {
-        // What speaks to a store means no project, and the backend of a route is a declared one or missing.
+        // A data store client never calls a project, and the backend of a route must be declared.
         if (
             (caller.Technology is { } technology && ComponentKinds.OfClient(technology) is not null)
             || graph.Find(caller.From)?.Kind == ComponentKind.Route

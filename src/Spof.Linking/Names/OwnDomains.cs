@@ -2,7 +2,7 @@ using Spof.Text;
 
 namespace Spof.Linking;
 
-/// <summary>The DNS domains of the user: those under which the repository serves a host, and those of <c>spof.internal_domains</c>.</summary>
+/// <summary>Represents the user's DNS domains: those that the repository serves, and <c>spof.internal_domains</c>.</summary>
 internal sealed class OwnDomains
 {
     private readonly HashSet<string> _served;
@@ -14,10 +14,12 @@ internal sealed class OwnDomains
         _stated = new(stated, [], []);
     }
 
-    /// <summary>Contains no host.</summary>
+    /// <summary>An instance that contains no domains.</summary>
     public static OwnDomains None { get; } = new([], []);
 
-    /// <summary>Collects the domains of all environments. Examples and tests do not count, because they use invented or foreign hosts.</summary>
+    /// <summary>
+    /// Collects the domains of all environments. Ignores samples and tests, which use made-up or third-party hosts.
+    /// </summary>
     public static OwnDomains Collect(CodeModel code, ManifestModel manifests)
     {
         var routeHosts =
@@ -36,7 +38,7 @@ internal sealed class OwnDomains
         return new(served, code.InternalDomains);
     }
 
-    /// <summary>Returns true if a host belongs to the user. A well-known third party does so only if the user states it.</summary>
+    /// <summary>Returns true if a host belongs to the user. A known third-party host does only if it is configured so.</summary>
     public bool Contains(string host)
     {
         var name = HostClassifier.Normalize(host);

@@ -5,7 +5,7 @@ namespace Spof.Linking;
 /// <summary>Finds the part of a host name that has a single owner.</summary>
 internal static class RegistrableDomains
 {
-    /// <summary>Labels that are part of the public suffix under a country's top-level domain: <c>co.uk</c>, <c>service.gov.uk</c>, <c>gov.bc.ca</c>.</summary>
+    /// <summary>The labels that form a public suffix under a country code, as in <c>co.uk</c> and <c>gov.bc.ca</c>.</summary>
     private static readonly HashSet<string> PublicLabels = Split(
         """
         ac asn biz co com edu firm gen gob gouv gov govt gub gv info int kommune ltd mil muni net nhs nic nom org plc police priv
@@ -41,7 +41,9 @@ internal static class RegistrableDomains
 
     /// <summary>Finds the domain that the owner of a host controls: <c>contoso.co.uk</c> for <c>shop.contoso.co.uk</c>.</summary>
     /// <param name="host">A public host name in lower case, without a wildcard.</param>
-    /// <returns>Null if the host is a public suffix or belongs to a provider's shared domain, such as <c>azurewebsites.net</c>.</returns>
+    /// <returns>
+    /// Null if the host is a public suffix or belongs to a provider's shared domain, such as <c>azurewebsites.net</c>.
+    /// </returns>
     public static string? Find(string host)
     {
         if (ProviderDomains.Any(provider => HostClassifier.IsOrEndsWith(host, provider)))

@@ -4,8 +4,8 @@ using Spof.Text;
 namespace Spof.Linking;
 
 /// <summary>
-/// Names of components, to suggest one where a host leads nowhere. Few pairs of names are compared letter by letter: a difference in
-/// length and letters that only one of the two has show at once that others are too far apart.
+/// Suggests components whose names resemble an unresolved host. Filters by length and by the set of letters first, so that the
+/// edit distance is computed for only a few names.
 /// </summary>
 internal sealed class SimilarNames
 {
@@ -19,7 +19,7 @@ internal sealed class SimilarNames
         _byLength.GetOrNew(normal.Length).Add((id, normal, LettersOf(normal)));
     }
 
-    /// <summary>Ids with the most similar names, best first.</summary>
+    /// <summary>Returns the ids of the components with the most similar names, best match first.</summary>
     public ImmutableArray<string> To(string name)
     {
         var wanted = NameLikeness.Normalise(name);
@@ -42,6 +42,6 @@ internal sealed class SimilarNames
         ];
     }
 
-    /// <summary>A bit for each letter that occurs; letters that share a bit only make two names look nearer.</summary>
+    /// <summary>Returns a bit mask of the letters in a name. Collisions only make names look more similar.</summary>
     private static ulong LettersOf(string name) => name.Aggregate(0UL, (letters, letter) => letters | (1UL << (letter & 63)));
 }

@@ -1,8 +1,9 @@
 namespace Spof.Linking;
 
+/// <summary>Pairs a project with the container that runs it.</summary>
 /// <param name="Project">The project whose code runs in the container.</param>
-/// <param name="Container">The container.</param>
-/// <param name="Evidence">Dockerfile entry point, image name or likeness that joins the two.</param>
+/// <param name="Container">The container that runs the project.</param>
+/// <param name="Evidence">The Dockerfile entry point, image name or similar name that links the two.</param>
 internal sealed record DeployedProject(CodeProject Project, ContainerDeclaration Container, ImmutableArray<Evidence> Evidence);
 
 /// <summary>Finds which project runs in which container.</summary>
@@ -21,8 +22,11 @@ internal sealed class ProjectMatcher
     private readonly ILookup<string, BuildDeclaration> _buildByRepository;
     private readonly ILookup<string, CodeProject> _byBuiltService;
 
+    /// <summary>Indexes the deployable projects and the image builds.</summary>
     /// <param name="projects">All projects of the repository.</param>
-    /// <param name="targets">All targets: a build that one target declares for an image names the project in the others too.</param>
+    /// <param name="targets">
+    /// All targets. An image build that one target declares also identifies the project in the others.
+    /// </param>
     public ProjectMatcher(ImmutableArray<CodeProject> projects, ImmutableArray<TargetDeclaration> targets)
     {
         _deployables = [.. projects.Where(p => p.Kind is ProjectKind.Web or ProjectKind.Worker or ProjectKind.Console)];
@@ -71,7 +75,9 @@ internal sealed class ProjectMatcher
 
     public IEnumerable<CodeProject> Deployables => _deployables;
 
-    /// <summary>The project in the container: by Dockerfile first, then by image name, last by likeness of names (inferred).</summary>
+    /// <summary>
+    /// Returns the project that runs in a container, matched by Dockerfile, image name or similar name, or null.
+    /// </summary>
     public DeployedProject? Match(WorkloadDeclaration workload, ContainerDeclaration container) =>
         ByImage(workload, container)
         ?? (
@@ -81,8 +87,8 @@ internal sealed class ProjectMatcher
         );
 
     /// <summary>
-    /// A pipeline puts the code into a resource of a cloud, whose name holds that of the project among prefixes and environments. The only web project runs in the
-    /// only program of a target.
+    /// Matches a project to a cloud resource that a pipeline deploys to. The resource name usually contains the project name.
+    /// Otherwise, the only web project is matched to the target's only workload.
     /// </summary>
     private DeployedProject? ByResource(WorkloadDeclaration workload, ContainerDeclaration container)
     {
@@ -110,22 +116,14 @@ internal sealed class ProjectMatcher
                     ? only
                     : null
             );
-        return project is null
-            ? null
-            : new(
-                project,
-                container,
-                [
-                    workload.At with
-                    {
-                        How =
-                            parts.Any(part => Named(part, file) == project)
-                            || (container.Image is null && _onlyPrograms.Contains(workload.At))
-                                ? Certainty.Resolved
-                                : Certainty.Inferred,
-                    },
-                ]
-            );
+        if (project is null)
+        {
+            return null;
+        }
+
+        var isCertain =
+            parts.Any(part => Named(part, file) == project) || (container.Image is null && _onlyPrograms.Contains(workload.At));
+        return new(project, container, [workload.At with { How = isCertain ? Certainty.Resolved : Certainty.Inferred }]);
     }
 
     private DeployedProject? ByImage(WorkloadDeclaration workload, ContainerDeclaration container)
@@ -139,11 +137,20 @@ internal sealed class ProjectMatcher
         var build = container.Build ?? (container.Image is { } image ? BuildOf(image, manifest) : null);
         if (build is not null)
         {
-            return ByBuild(build) is var (project, evidence) ? new DeployedProject(project, container, evidence)
-                : BuiltElsewhere(workload, container, build.Dockerfile) is { } same
-                && Folder(build.Dockerfile) is { Length: > 0 } folder
-                && same.Path.StartsWith(folder + "/", StringComparison.Ordinal)
-                    ? new DeployedProject(same, container, [build.At with { How = Certainty.Inferred }])
+            if (ByBuild(build) is var (project, evidence))
+            {
+                return new DeployedProject(project, container, evidence);
+            }
+
+            if (BuiltElsewhere(workload, container, build.Dockerfile) is not { } candidate)
+            {
+                return null;
+            }
+
+            var folder = Folder(build.Dockerfile);
+            var isUnderDockerfileFolder = folder.Length > 0 && candidate.Path.StartsWith(folder + "/", StringComparison.Ordinal);
+            return isUnderDockerfileFolder
+                ? new DeployedProject(candidate, container, [build.At with { How = Certainty.Inferred }])
                 : null;
         }
 
@@ -152,7 +159,7 @@ internal sealed class ProjectMatcher
             return null;
         }
 
-        // A project called like the image is what runs, whatever product the name reminds of.
+        // A project with the image's name takes precedence over a well-known product with a similar name.
         var last = ImageName.Last(reference);
         if (Nearest(_byName[NameLikeness.Normalise(last)], manifest) is { } byName)
         {
@@ -164,7 +171,7 @@ internal sealed class ProjectMatcher
             return null;
         }
 
-        // What Compose builds under a bare name is pushed under that of a registry.
+        // An image that Compose builds under a bare name is pushed under a registry-qualified name.
         var byLikeness = (BuildOf(last, manifest) is { } local ? ByBuild(local)?.Project : null)
             ?? ByCore(last, manifest)
             ?? ByCore(workload.Name, manifest)
@@ -172,9 +179,12 @@ internal sealed class ProjectMatcher
         return byLikeness is null ? null : new DeployedProject(byLikeness, container, [at with { How = Certainty.Inferred }]);
     }
 
-    /// <summary>The project that a host is called after, as <c>orders</c> is after <c>Shop.Orders</c> where all projects begin with "Shop."; null for none.</summary>
-    /// <param name="host">Name of the host.</param>
-    /// <param name="file">The file that names it.</param>
+    /// <summary>
+    /// Returns the project that a host is named after, or null. For example, <c>orders</c> matches <c>Shop.Orders</c> if all
+    /// project names start with "Shop.".
+    /// </summary>
+    /// <param name="host">The host name.</param>
+    /// <param name="file">The file that contains the host name. If several projects match, the nearest one is used.</param>
     public CodeProject? Named(string host, string file) =>
         _deployables.IsEmpty || NameLikeness.Normalise(host) is not { Length: > 0 } name
             ? null
@@ -202,11 +212,13 @@ internal sealed class ProjectMatcher
             : null;
     }
 
-    /// <summary>The build that a manifest declares for the image; of several that of the nearest system, then the first.</summary>
+    /// <summary>Returns the build that is declared for an image. Of several, picks the one nearest to the manifest.</summary>
     private BuildDeclaration? BuildOf(string image, string manifest) =>
         _buildByRepository[ImageName.Repository(image)].MaxBy(b => CommonFolders(b.Dockerfile, manifest));
 
-    /// <summary>The forms of a system call a service alike: what one of them builds for it runs in the others, if their image bears its name.</summary>
+    /// <summary>
+    /// Returns the project that another target builds for a service of the same name, if the image contains that name.
+    /// </summary>
     private CodeProject? BuiltElsewhere(WorkloadDeclaration workload, ContainerDeclaration container, string file) =>
         NameLikeness.Core(workload.Name) is var name
         && NameLikeness.Normalise(ImageName.Last(container.Image ?? name)).Contains(name, StringComparison.Ordinal)
@@ -217,8 +229,8 @@ internal sealed class ProjectMatcher
         NameLikeness.Core(name) is { Length: > 0 } core ? Nearest(_byCore[core], manifest) : null;
 
     /// <summary>
-    /// Systems side by side in one repository use the same names: of several projects the one that has the most folders in common with
-    /// the manifest or Dockerfile is meant; null when that is not one alone.
+    /// Returns the project that shares the most leading folders with a manifest or Dockerfile, or null if there is a tie. Several
+    /// systems in one repository can use the same project names.
     /// </summary>
     private static CodeProject? Nearest(IEnumerable<CodeProject> named, string manifest) =>
         named.GroupBy(p => CommonFolders(p.Path, manifest)).MaxBy(g => g.Key)?.Take(2).ToArray() is [var only] ? only : null;
@@ -240,7 +252,7 @@ internal sealed class ProjectMatcher
             .Where(n => n.Length > 0)
             .Distinct();
 
-    /// <summary>What stands before the name proper: "Shop." where every project starts with it, as <c>Shop.Orders.Api</c> does.</summary>
+    /// <summary>Returns the first name segment, such as "Shop.", if all projects share it; otherwise, an empty string.</summary>
     private static string CommonPrefix(ImmutableArray<CodeProject> projects)
     {
         var first = projects.IsEmpty ? "" : projects[0].AssemblyName;

@@ -1,17 +1,19 @@
 namespace Spof.Linking;
 
-/// <summary>Finds what statements of <c>spof.yml</c> are about, and remembers which of them are about something.</summary>
+/// <summary>Resolves the names in <c>spof.yml</c> settings to nodes, and tracks which settings matched anything.</summary>
 internal sealed class SettingMatches
 {
     private readonly HashSet<(SourcePosition At, string Text)> _hits = [];
     private readonly List<(SourcePosition By, NamedNode Node)> _ignored = [];
 
-    /// <summary>Ids of the nodes of one target that the text means: one by id, alias, name or unique tail, or several by a pattern with '*'.</summary>
-    /// <param name="target">Id of the target, for messages.</param>
-    /// <param name="nodes">Nodes of the target.</param>
-    /// <param name="at">Where the statement stands.</param>
-    /// <param name="text">What it names.</param>
-    /// <exception cref="SettingsException">The text fits several nodes.</exception>
+    /// <summary>
+    /// Returns the ids of the nodes that a name selects: one by id, alias, name or unique suffix, or several by '*'.
+    /// </summary>
+    /// <param name="target">The id of the target, used in error messages.</param>
+    /// <param name="nodes">The nodes of the target.</param>
+    /// <param name="at">The location of the setting.</param>
+    /// <param name="text">The name or pattern in the setting.</param>
+    /// <exception cref="SettingsException">The text is not a pattern and matches several nodes.</exception>
     public ImmutableArray<string> Find(string target, IReadOnlyCollection<NamedNode> nodes, SourcePosition at, string text)
     {
         var ids = Named(nodes, text);
@@ -28,7 +30,7 @@ internal sealed class SettingMatches
         return ids;
     }
 
-    /// <summary>Ids of the nodes that a pattern with '*' fits, or that the text may mean as <see cref="NodeNames.Find"/> has it.</summary>
+    /// <summary>Returns the ids of the nodes that match a '*' pattern, or that <see cref="NodeNames.Find"/> finds.</summary>
     public static ImmutableArray<string> Named(IReadOnlyCollection<NamedNode> nodes, string text) =>
         IdPattern.IsPattern(text)
             ? [.. nodes.Where(n => n.Aliases.Prepend(n.Id).Any(id => IdPattern.Matches(text, id))).Select(n => n.Id)]
@@ -39,11 +41,11 @@ internal sealed class SettingMatches
 
     public void Hit(SourcePosition at, string text) => _hits.Add((at, text));
 
-    /// <summary>Remembers what the user takes out, because statements about it apply to nothing for that reason.</summary>
+    /// <summary>Records the components that the user excludes, to explain why other settings about them match nothing.</summary>
     public void Ignore(SourcePosition by, IEnumerable<Component> components) =>
         _ignored.AddRange(components.Select(c => (by, NamedNode.FromComponent(c))));
 
-    /// <summary>What applies to nothing in any target, with what may have been meant.</summary>
+    /// <summary>Returns a remark, with suggestions, for each setting that matches nothing in any target.</summary>
     public IEnumerable<Remark> Unmatched(SpofSettings settings, IEnumerable<DeploymentTarget> targets)
     {
         var all = targets.ToArray();
@@ -81,20 +83,19 @@ internal sealed class SettingMatches
         Remark Nothing(SourcePosition at, string statement, string text)
         {
             var ignored = _ignored.FirstOrDefault(i => !Named([i.Node], text).IsEmpty);
-            return new Remark(
-                at,
-                statement
-                    + (
-                        ignored.Node is not null ? $" matches only a component that 'ignore' excludes ({ignored.By})"
-                        : !Named(domains, text).IsEmpty
-                            ? " is a failure domain; name a component here, and use 'domains' to place it"
-                        : " matches nothing" + NodeNames.DidYouMean(nodes, text)
-                    )
-            );
+            if (ignored.Node is not null)
+            {
+                return new Remark(at, statement + $" matches only a component that 'ignore' excludes ({ignored.By})");
+            }
+
+            var problem = !Named(domains, text).IsEmpty
+                ? " is a failure domain; name a component here, and use 'domains' to place it"
+                : " matches nothing" + NodeNames.DidYouMean(nodes, text);
+            return new Remark(at, statement + problem);
         }
     }
 
-    /// <summary>The object that exposes an entry point, such as an Ingress; it need not be a component.</summary>
+    /// <summary>Returns the object that exposes an entry point, such as an Ingress. It may not be a component.</summary>
     public static NamedNode ExposingNode(EntryPoint entry)
     {
         var hash = entry.Id.IndexOf('#', StringComparison.Ordinal);

@@ -1,6 +1,6 @@
 namespace Spof.Linking;
 
-/// <summary>Applies what the user states in <c>spof.yml</c>; it wins over what was read.</summary>
+/// <summary>Applies the user's settings from <c>spof.yml</c>, which override the values read from the repository.</summary>
 internal sealed class SettingsOverlay(SpofSettings settings)
 {
     private const string NoFallbackRule = "SPOF3001";
@@ -37,7 +37,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
 
     public void ApplyLinks(TargetGraph graph)
     {
-        // Once more: what a link names stays, although a pattern of nodes ignores it.
+        // Add the hosts again, so that a linked host remains even if a 'nodes' pattern ignored it.
         AddOutside(graph);
         foreach (var link in settings.Links)
         {
@@ -81,7 +81,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         }
     }
 
-    /// <summary>The entry points as the user states them, those of a program taken apart by its routes.</summary>
+    /// <summary>Applies the user's entry point settings, and splits the programs into route groups.</summary>
     public ImmutableArray<EntryPoint> ApplyEntryPoints(TargetGraph graph, ImmutableArray<EntryPoint> found)
     {
         var routes = new List<(string EntryPoint, EntryPointSetting Setting)>();
@@ -91,7 +91,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         );
     }
 
-    /// <summary>True where the rule says that a client has no fallback and the user states one for its host.</summary>
+    /// <summary>Returns true if a finding reports a missing fallback for a host that the user declares one for.</summary>
     public bool Contradicts(CodeFinding finding) =>
         finding.RuleId == NoFallbackRule
         && (
@@ -99,10 +99,10 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             || (finding.Properties.TryGetValue("host", out var host) && _withFallback.Contains("host:" + host))
         );
 
-    /// <summary>Statements that apply to nothing; asked when every target is linked.</summary>
+    /// <summary>Returns a remark for each setting that matches nothing. Call this after all targets are linked.</summary>
     public IEnumerable<Remark> Unmatched(IEnumerable<DeploymentTarget> targets) => _matches.Unmatched(settings, targets);
 
-    /// <summary>A substitute takes the edge out of the way only if it stands in for every target of it.</summary>
+    /// <summary>Applies the configured fallbacks. An edge becomes soft only if every one of its targets has a fallback.</summary>
     private void ApplyFallbacks(TargetGraph graph, Dictionary<string, NodeSetting> fallbacks)
     {
         foreach (var (id, node) in fallbacks.Where(f => f.Value.Fallback != FallbackKind.None))
@@ -140,7 +140,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
 
     private static Evidence EvidenceOf(LinkSetting link) => new(EvidenceLayer.Config, link.At, $"links: {link.From} → {link.To}");
 
-    /// <summary>A host that the scan did not find is there because a link says so; statements about nodes may mean it.</summary>
+    /// <summary>Adds the external hosts that only a 'links' setting names, so that 'nodes' settings can refer to them.</summary>
     private void AddOutside(TargetGraph graph)
     {
         const string Host = "host:";
@@ -177,15 +177,15 @@ internal sealed class SettingsOverlay(SpofSettings settings)
 
         if (node.Failover is { } failover)
         {
+            var becomesPrimaryReplica =
+                component.Kind.IsStore()
+                && component.Replication is ReplicationStyle.None or ReplicationStyle.Unknown or ReplicationStyle.Independent;
+            var replication = becomesPrimaryReplica ? ReplicationStyle.PrimaryReplica : component.Replication;
             changed = changed with
             {
                 Failover = new Failover(failover),
                 Required = component.Replication == ReplicationStyle.Independent ? Count.Exactly(1) : changed.Required,
-                Replication =
-                    component.Kind.IsStore()
-                    && component.Replication is ReplicationStyle.None or ReplicationStyle.Unknown or ReplicationStyle.Independent
-                        ? ReplicationStyle.PrimaryReplica
-                        : component.Replication,
+                Replication = replication,
                 Unknowns = [.. changed.Unknowns.Where(u => u.What is not ("replication" or "failover"))],
             };
         }

@@ -1,13 +1,17 @@
 namespace Spof.Linking;
 
-/// <summary>Names, tiers, owners and targets that the user states for entry points; others become entry points by being named.</summary>
+/// <summary>
+/// Applies the names, tiers, owners and availability targets that the user configures for entry points. A named component that is
+/// not an entry point becomes one.
+/// </summary>
 internal static class StatedEntryPoints
 {
-    /// <param name="graph">The target.</param>
-    /// <param name="found">Its entry points.</param>
-    /// <param name="settings">What the user states.</param>
-    /// <param name="matches">Keeps which statements apply to something.</param>
-    /// <param name="routes">Takes what is stated of single routes of a program, by the id of its entry point.</param>
+    /// <summary>Returns the entry points with the user's settings applied, ordered by tier and id.</summary>
+    /// <param name="graph">The graph of the deployment target.</param>
+    /// <param name="found">The entry points that were detected.</param>
+    /// <param name="settings">The user's settings.</param>
+    /// <param name="matches">Records which settings matched.</param>
+    /// <param name="routes">Receives the settings that apply to individual routes, with the id of their entry point.</param>
     public static ImmutableArray<EntryPoint> Apply(
         TargetGraph graph,
         ImmutableArray<EntryPoint> found,
@@ -92,7 +96,7 @@ internal static class StatedEntryPoints
         return [.. Distinguished(OnePerAnswer(result)).OrderBy(e => e.Tier).ThenBy(e => e.Id, StringComparer.Ordinal)];
     }
 
-    /// <summary>Entry points of what the setting names, by the object that exposes them or the component that answers.</summary>
+    /// <summary>Returns the entry points that a setting names through their exposing object or serving component.</summary>
     private static (HashSet<string> Entries, Component? Component) Meant(
         TargetGraph graph,
         List<EntryPoint> entries,
@@ -122,7 +126,7 @@ internal static class StatedEntryPoints
         var leading = byNode.Where(n => n.Entries.Count > 0).ToArray();
         if (!IdPattern.IsPattern(setting.Node))
         {
-            // An Ingress and the workload behind it often share their name: they are one answer where they lead to the same entry points.
+            // An Ingress and its workload often share a name. That is not ambiguous if both lead to the same entry points.
             var open = leading.Length > 0 ? leading : byNode;
             if (open.Skip(1).Any(n => !n.Entries.SetEquals(open[0].Entries) || n.Entries.Count == 0))
             {
@@ -133,7 +137,7 @@ internal static class StatedEntryPoints
         return ([.. leading.SelectMany(n => n.Entries)], ids.Select(graph.Find).FirstOrDefault(c => c is not null));
     }
 
-    /// <summary>Nodes by which an entry point may be called: what answers, what exposes it, and the component that this is.</summary>
+    /// <summary>Returns the ids that can refer to an entry point: its serving component and its exposing object.</summary>
     private static IEnumerable<string> NodesOf(TargetGraph graph, EntryPoint entry)
     {
         var exposing = SettingMatches.ExposingNode(entry).Id;
@@ -146,7 +150,9 @@ internal static class StatedEntryPoints
         return hash < 0 ? "" : entry.Id[(hash + 1)..];
     }
 
-    /// <summary>Two ports of one workload stop together: they are one entry point, unless the user told them apart.</summary>
+    /// <summary>
+    /// Merges the entry points of one component, such as two ports, unless the user configured them differently.
+    /// </summary>
     private static EntryPoint[] OnePerAnswer(IEnumerable<EntryPoint> entries) =>
         [
             .. entries
@@ -154,7 +160,7 @@ internal static class StatedEntryPoints
                 .Select(same => same.First() with { Evidence = [.. same.SelectMany(e => e.Evidence).Distinct()] }),
         ];
 
-    /// <summary>A name that several entry points share says nothing: each gets what tells it apart, at worst its id.</summary>
+    /// <summary>Makes duplicate entry point names unique by adding the scope, the path or, as a last resort, the id.</summary>
     private static IEnumerable<EntryPoint> Distinguished(EntryPoint[] entries) =>
         entries.GroupBy(e => e.Name, StringComparer.Ordinal).SelectMany(same => same.Count() == 1 ? same : Qualified([.. same]));
 
@@ -170,7 +176,7 @@ internal static class StatedEntryPoints
         return same.Select(e => e with { Name = way(e) });
     }
 
-    /// <summary>Namespace or project of an id such as <c>k8s:shop/Ingress/web</c>.</summary>
+    /// <summary>Returns the namespace or project in an id, such as <c>shop</c> in <c>k8s:shop/Ingress/web</c>.</summary>
     private static string ScopeOf(string id)
     {
         var colon = id.IndexOf(':', StringComparison.Ordinal);

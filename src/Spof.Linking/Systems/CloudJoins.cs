@@ -1,6 +1,6 @@
 namespace Spof.Linking;
 
-/// <summary>Infrastructure as code joins the target whose workloads refer to it, or run in its cluster.</summary>
+/// <summary>Merges each cloud infrastructure target into the targets that refer to it or run in its cluster.</summary>
 internal static class CloudJoins
 {
     public static ImmutableArray<TargetDeclaration> Join(ImmutableArray<TargetDeclaration> all)
@@ -35,7 +35,10 @@ internal static class CloudJoins
             ? Purpose.Product
             : purpose;
 
-    /// <summary>Stores without any program are for the programs of the cluster, or of another root in the same format.</summary>
+    /// <summary>
+    /// Returns true if a target uses a cloud target. A cloud target that has only stores is assumed to serve the Kubernetes
+    /// targets, and the targets of the same format that have unresolved addresses.
+    /// </summary>
     private static bool Uses(TargetDeclaration user, TargetDeclaration cloud)
     {
         if (

@@ -1,12 +1,13 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Divides programs that nothing deploys into systems. A call, an app host, a solution and a library join them; examples share libraries
-/// and the solution of the whole repository without having to do with each other.
+/// Groups undeployed programs into systems. Programs are connected by a call, an AppHost, a solution or a shared library. Shared
+/// libraries and the repository-wide solution do not connect samples, which are usually unrelated.
 /// </summary>
 internal static class ConnectedPrograms
 {
-    /// <param name="programs">What is divided.</param>
+    /// <summary>Returns the groups of connected programs, each with a unique name.</summary>
+    /// <param name="programs">The programs to group.</param>
     /// <param name="projects">All projects of the repository.</param>
     /// <param name="together">The programs, linked as if they were one system.</param>
     public static List<(string Name, CodeProject[] Programs)> Divide(
@@ -47,20 +48,23 @@ internal static class ConnectedPrograms
                 .Where(p => p.Kind == ProjectKind.AppHost && p.References.Contains(program.Path))
                 .Select(p => p.Path)
                 .Concat(called[program.Id].Where(ids.Contains))
-                .Concat(
-                    SideFolders.FolderOf(program.Path) is { Length: > 0 } side
-                        ?
-                        [
-                            .. program.Solutions.Where(s =>
-                                s.StartsWith(side + "/", StringComparison.Ordinal) && s.LastIndexOf('/') > side.Length
-                            ),
-                        ]
-                        :
-                        [
-                            .. program.Solutions.DefaultIfEmpty(hasSolutions ? "in " + program.Path.Split('/')[0] : ""),
-                            .. closure.WithReferences(program).Select(p => p.Id),
-                        ]
-                );
+                .Concat(GetSharedSolutionsAndLibraries(program));
+
+        List<string> GetSharedSolutionsAndLibraries(CodeProject program)
+        {
+            if (SideFolders.FolderOf(program.Path) is { Length: > 0 } side)
+            {
+                return
+                [
+                    .. program.Solutions.Where(s =>
+                        s.StartsWith(side + "/", StringComparison.Ordinal) && s.LastIndexOf('/') > side.Length
+                    ),
+                ];
+            }
+
+            var defaultSolution = hasSolutions ? "in " + program.Path.Split('/')[0] : "";
+            return [.. program.Solutions.DefaultIfEmpty(defaultSolution), .. closure.WithReferences(program).Select(p => p.Id)];
+        }
 
         static string Owner(string id) => id.Split('#')[0];
     }

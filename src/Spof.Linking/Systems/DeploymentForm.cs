@@ -1,6 +1,6 @@
 namespace Spof.Linking;
 
-/// <summary>A target as one of the forms in which a system may run: what it runs of the repository, and how near to production it is.</summary>
+/// <summary>Describes a target as one way to deploy a system: which projects it runs and how close it is to production.</summary>
 internal sealed class DeploymentForm
 {
     private static readonly string[] TestWords = ["test", "tests", "e2e", "ci"];
@@ -11,9 +11,10 @@ internal sealed class DeploymentForm
     private readonly bool _isTaggedForAnother;
     private readonly (Purpose Purpose, bool RunsNoService, bool IsLocal, int Standing, int Distance, bool IsVariant) _rank;
 
-    /// <param name="target">A target with workloads.</param>
-    /// <param name="matcher">Tells what runs in them.</param>
-    /// <param name="environment">Environment that the scan asks about.</param>
+    /// <summary>Classifies and ranks a target.</summary>
+    /// <param name="target">A target that has at least one workload.</param>
+    /// <param name="matcher">Finds the project that runs in each container.</param>
+    /// <param name="environment">The name of the environment being analyzed.</param>
     public DeploymentForm(TargetDeclaration target, ProjectMatcher matcher, string environment)
     {
         var containers = target
@@ -40,24 +41,22 @@ internal sealed class DeploymentForm
         var distance = folders.Append(variant).Any(IsAsked)
             ? -1
             : folders.Concat(variant.Split('.', '-')).Max(n => Math.Max(0, EnvironmentNames.RankOf(n)));
-        var place =
-            distance < 0 && environment.Equals("test", StringComparison.OrdinalIgnoreCase) ? Purpose.Product
-            : variant.Split('.', '-').Any(TestWords.Contains) ? Purpose.Test
-            : (target.RenderedFrom.IsEmpty ? target.Workloads.Select(w => w.At.At.Path) : target.RenderedFrom).Min(
-                SideFolders.PurposeOf
-            );
+        var place = GetPurposeFromLocation();
 
-        // What deploys the product often lies among the scripts that build it.
+        // Production deployment files are often stored among the build scripts.
         Purpose = place == Purpose.Tool && (RunsProduct || (!IsLocal && RunsServices)) ? Purpose.Product : place;
 
-        // An app host that names a publisher stands before a Compose project, any other behind it.
+        // An AppHost that names a publisher ranks ahead of a Compose project. Any other AppHost ranks behind it.
         _rank = (
             Purpose,
             !RunsServices,
             IsLocal,
-            target.Kind != TargetKind.Aspire ? 0
-            : target.Platform is null ? 1
-            : -1,
+            target switch
+            {
+                { Kind: not TargetKind.Aspire } => 0,
+                { Platform: null } => 1,
+                _ => -1,
+            },
             distance,
             variant.Length > 0
         );
@@ -69,6 +68,22 @@ internal sealed class DeploymentForm
             && !IsAsked(tagged);
 
         bool IsAsked(string name) => EnvironmentNames.AreSame(name, environment);
+
+        Purpose GetPurposeFromLocation()
+        {
+            if (distance < 0 && environment.Equals("test", StringComparison.OrdinalIgnoreCase))
+            {
+                return Purpose.Product;
+            }
+
+            if (variant.Split('.', '-').Any(TestWords.Contains))
+            {
+                return Purpose.Test;
+            }
+
+            var paths = target.RenderedFrom.IsEmpty ? target.Workloads.Select(w => w.At.At.Path) : target.RenderedFrom;
+            return paths.Min(SideFolders.PurposeOf);
+        }
     }
 
     public TargetDeclaration Target { get; }
@@ -79,7 +94,7 @@ internal sealed class DeploymentForm
 
     public bool IsLocal => Target.Kind is TargetKind.Compose or TargetKind.Aspire;
 
-    /// <summary>False where all of it is known to be made by others: stores, proxies, dashboards.</summary>
+    /// <summary>False if the target runs only known third-party images, such as stores, proxies and dashboards.</summary>
     public bool RunsServices => _services.Count > 0;
 
     public bool HasWebServer =>
@@ -88,7 +103,7 @@ internal sealed class DeploymentForm
             .Workloads.SelectMany(w => w.Containers)
             .Any(c => c.Image is { } image && ProductImages.ProductFromImage(image)?.Kind == ComponentKind.Gateway);
 
-    /// <summary>True where it runs nothing but tools of those who run the system.</summary>
+    /// <summary>True if the target runs only operations tools.</summary>
     public bool OnlyObserves =>
         Target.Workloads.All(w =>
             !w.Containers.IsEmpty
@@ -101,39 +116,62 @@ internal sealed class DeploymentForm
 
     public bool RunsProduct => Projects.Any(p => SideFolders.PurposeOf(p.Path) == Purpose.Product);
 
-    /// <summary>True for a Compose project whose programs say that they are in development. Among many repositories, another may well deploy them.</summary>
+    /// <summary>True for a Compose project that runs its programs in Development. Another repository may deploy them.</summary>
     public bool IsDevelopersCompose => Target.Kind == TargetKind.Compose && RunsProduct && IsInDevelopment;
 
-    /// <summary>True where nothing shows that it runs anything of the repository, and most of it is known not to.</summary>
+    /// <summary>True if the target runs no known code from the repository and consists mostly of third-party images.</summary>
     public bool IsMostlyOffTheShelf { get; }
 
-    /// <summary>True when the other is a form of the same system, and further from production.</summary>
-    /// <remarks>A cloud that has nothing but machines and stores may be the ground for a Compose project that does not say it is in development.</remarks>
-    public bool StandsFor(DeploymentForm other) =>
-        other._isTaggedForAnother && Target.Kind == TargetKind.Kubernetes && Purpose == other.Purpose
-            ? RunsProduct && _rank.Distance <= 0 && (other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any())
-        : Target.Kind == TargetKind.Kubernetes && other.Target.IsCloud && Purpose == other.Purpose
-            ? _rank.Distance <= other._rank.Distance && Repeats(other)
-        : Target.IsCloud && other.IsLocal && Purpose == other.Purpose
-            ? other.IsInDevelopment
-                || (RunsOnPlatform && (Projects.IsEmpty || other.Projects.IsEmpty || Ties.Intersect(other.Ties).Any()))
-        : (!other.Target.IsCloud || Purpose < other.Purpose)
-            && _rank.CompareTo(other._rank) < 0
-            && (IsLocal, other.IsLocal) switch
+    /// <summary>Returns true if the other target deploys the same system and is further from production.</summary>
+    /// <remarks>
+    /// A cloud target with only machines and stores may host a Compose project that is not marked as Development.
+    /// </remarks>
+    public bool StandsFor(DeploymentForm other)
+    {
+        if (Purpose == other.Purpose)
+        {
+            if (other._isTaggedForAnother && Target.Kind == TargetKind.Kubernetes)
             {
-                (_, _) when Purpose < other.Purpose => true,
-                (false, true) => Projects.IsEmpty
-                    || other.Projects.IsEmpty
-                    || _services.Overlaps(other._services)
-                    || Ties.Intersect(other.Ties).Any(),
-                (true, true) => Target.Id == other._stem || RunsMostOf(other),
-                (true, false) => true,
-                _ => false,
-            };
+                return RunsProduct && _rank.Distance <= 0 && (other.Projects.IsEmpty || HasSharedProjectOrSolution(other));
+            }
+
+            if (Target.Kind == TargetKind.Kubernetes && other.Target.IsCloud)
+            {
+                return _rank.Distance <= other._rank.Distance && Repeats(other);
+            }
+
+            if (Target.IsCloud && other.IsLocal)
+            {
+                return other.IsInDevelopment
+                    || (RunsOnPlatform && (Projects.IsEmpty || other.Projects.IsEmpty || HasSharedProjectOrSolution(other)));
+            }
+        }
+
+        if ((other.Target.IsCloud && Purpose >= other.Purpose) || _rank.CompareTo(other._rank) >= 0)
+        {
+            return false;
+        }
+
+        if (Purpose < other.Purpose)
+        {
+            return true;
+        }
+
+        return (IsLocal, other.IsLocal) switch
+        {
+            (false, true) => Projects.IsEmpty
+                || other.Projects.IsEmpty
+                || _services.Overlaps(other._services)
+                || HasSharedProjectOrSolution(other),
+            (true, true) => Target.Id == other._stem || RunsMostOf(other),
+            (true, false) => true,
+            _ => false,
+        };
+    }
 
     /// <summary>
-    /// The format that deploys to production what this runs on a developer's machine. Terraform and its like may only make the machine that
-    /// Compose runs on, so beside them the services must say that they are in development.
+    /// Returns the unread format that deploys this local target's programs to production, or null. Formats such as Terraform may
+    /// only create the machine that runs Compose, so they count only if the services are marked as Development.
     /// </summary>
     public string? StandsInFor(IEnumerable<Gap> gaps)
     {
@@ -152,7 +190,12 @@ internal sealed class DeploymentForm
 
     private IEnumerable<string> Ties => Projects.SelectMany(p => p.Solutions.Append(p.Path));
 
-    /// <summary>True where this runs each program of a cloud, and as often, so that judging both would say all twice. What <c>azure.yaml</c> deploys is in use.</summary>
+    private bool HasSharedProjectOrSolution(DeploymentForm other) => Ties.Intersect(other.Ties).Any();
+
+    /// <summary>
+    /// Returns true if this target runs every program of a cloud target with the same instance count, so that analyzing both
+    /// would duplicate findings. A cloud target that <c>azure.yaml</c> deploys is in use and is never treated as a duplicate.
+    /// </summary>
     private bool Repeats(DeploymentForm cloud) =>
         cloud._instances.Count > 0
         && cloud._instances.IsSubsetOf(_instances)

@@ -1,6 +1,9 @@
 namespace Spof.Linking;
 
-/// <summary>Which targets and programs of a repository are judged: of each system the form that runs its services and is nearest to production.</summary>
+/// <summary>
+/// Selects the targets and programs to analyze. For each system, picks the deployment that runs its services and is closest to
+/// production.
+/// </summary>
 internal sealed class SystemChoice
 {
     private readonly Purpose _purpose;
@@ -58,17 +61,17 @@ internal sealed class SystemChoice
 
     public ImmutableArray<TargetDeclaration> Others { get; }
 
-    /// <summary>Programs of the system that no judged target runs.</summary>
+    /// <summary>The programs of the system that no analyzed target runs.</summary>
     public ImmutableArray<CodeProject> NotDeployed { get; }
 
-    /// <summary>Programs that are no services, by the id of the target that stands for their folder.</summary>
+    /// <summary>The non-production programs, such as samples and tools, by the id of the target for their folder.</summary>
     public ILookup<string, CodeProject> Aside { get; }
 
-    /// <summary>False for a project of whose code no finding is told.</summary>
+    /// <summary>Returns true if findings in a project's code are reported.</summary>
     public bool Counts(CodeProject project) =>
         project.Kind != ProjectKind.Tool && (SideFolders.PurposeOf(project.Path) <= _purpose || _running.Contains(project.Path));
 
-    /// <summary>What is not read of a test or an example is not missing in the answer about the product.</summary>
+    /// <summary>Downgrades a gap in a test or sample to a note, because it does not affect the analyzed system.</summary>
     public Gap Weigh(Gap gap)
     {
         var path = gap.At.Path + "/";
@@ -85,13 +88,18 @@ internal sealed class SystemChoice
             : gap;
     }
 
-    /// <summary>Where a cluster runs services, what else is declared for clusters stays with it.</summary>
+    /// <summary>
+    /// Returns the deployments that no other is preferred over. A non-local one is dropped only for a deployment that is itself
+    /// kept.
+    /// </summary>
     private static DeploymentForm[] Nearest(DeploymentForm[] forms) =>
         Array.FindAll(forms, form =>
             !forms.Any(f => f.StandsFor(form) && (form.IsLocal || !forms.Any(better => better.StandsFor(f))))
         );
 
-    /// <summary>True for the containers that a developer or a test starts beside code that runs elsewhere, or nowhere, and for tools of operators alone.</summary>
+    /// <summary>
+    /// Returns true for a target that runs only operations tools, or only local dependencies for development or tests.
+    /// </summary>
     private static bool OnlyServes(DeploymentForm form, CodeProject[] projects)
     {
         if (!form.OnlyObserves && (!form.IsLocal || !form.IsMostlyOffTheShelf || form.HasWebServer))
@@ -99,7 +107,7 @@ internal sealed class SystemChoice
             return false;
         }
 
-        // An image that nobody knows may be one of the programs, unless there are none.
+        // An unknown image may be one of the repository's programs, unless the repository has none.
         var product = Array.FindAll(projects, p => SideFolders.PurposeOf(p.Path) <= form.Purpose);
         return product.Length > 0 && (!form.RunsServices || product.All(p => p.Kind == ProjectKind.Library));
     }

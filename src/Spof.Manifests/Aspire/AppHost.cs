@@ -7,7 +7,7 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Aspire;
 
-/// <summary>The files of an app host: a project, or a program in one file.</summary>
+/// <summary>Represents the source files of an Aspire AppHost, which is a project or a single-file program.</summary>
 internal sealed partial class AppHost
 {
     private const string ProjectEnding = ".csproj";
@@ -45,18 +45,24 @@ internal sealed partial class AppHost
 
     public ProgramSource Source { get; }
 
-    /// <summary>The project file behind <c>Projects.Shop_Api</c>; null where it is not known. It may lie beside the scanned folder, where the reader of code finds it.</summary>
-    public string? ProjectNamed(string type) =>
-        (
-            _references.Find(r => r.TypeName == type).Path is var referenced && referenced is ['.', '.', ..]
-                ? referenced
-                : ProjectAt(referenced)
-        )
-        ?? Clouds
-            .CloudRoot.Nearest(_files.Paths.Where(path => IsProject(path) && TypeNameOf(path) == type), path => path, File.Path)
-            .FirstOrDefault();
+    /// <summary>
+    /// Returns the project file for a metadata type such as <c>Projects.Shop_Api</c>, or null if it is unknown. The file may be
+    /// outside the scanned folder, where the code reader can still find it.
+    /// </summary>
+    public string? ProjectNamed(string type)
+    {
+        var referenced = _references.Find(r => r.TypeName == type).Path;
+        var project = referenced is ['.', '.', ..] ? referenced : ProjectAt(referenced);
+        if (project is not null)
+        {
+            return project;
+        }
 
-    /// <summary>The file at a path, or the project in that folder; null where there is none.</summary>
+        var candidates = _files.Paths.Where(path => IsProject(path) && TypeNameOf(path) == type);
+        return Clouds.CloudRoot.Nearest(candidates, path => path, File.Path).FirstOrDefault();
+    }
+
+    /// <summary>Returns the path itself if it is a file, or the project file in that folder, or null.</summary>
     public string? ProjectAt(string? path) => ProjectAt(path, _files);
 
     /// <inheritdoc cref="ProjectAt(string)"/>
@@ -69,7 +75,9 @@ internal sealed partial class AppHost
 
     private static string TypeNameOf(string project) => NoIdentifier().Replace(Path.GetFileNameWithoutExtension(project), "_");
 
-    /// <summary>None of a file that is no XML: the reader of code tells of a broken project.</summary>
+    /// <summary>
+    /// Returns a project's XML elements of a given name. Returns none for invalid XML, which the code reader reports.
+    /// </summary>
     private static IEnumerable<XElement> Elements(ManifestFile? project, string name)
     {
         try
@@ -105,7 +113,9 @@ internal sealed partial class AppHost
     [GeneratedRegex("IResourceBuilder|IDistributedApplicationBuilder")]
     private static partial Regex Hosting();
 
-    /// <summary>What lies in the folder of a project and not in that of another one below it, and what it links.</summary>
+    /// <summary>
+    /// Returns the C# files in a project's folder, except those of nested projects, and the files that it links.
+    /// </summary>
     private IEnumerable<ManifestFile> SourcesOf(string project)
     {
         var folder = RootedPath.Folder(project);

@@ -7,14 +7,17 @@ using Spof.Text;
 
 namespace Spof.Manifests.Aspire;
 
-/// <summary>The resources that an app host declares in one mode. To its program this is the <c>IDistributedApplicationBuilder</c>.</summary>
+/// <summary>
+/// Represents the resources that an AppHost declares in run or publish mode. The interpreted program uses this object as its
+/// <c>IDistributedApplicationBuilder</c>.
+/// </summary>
 internal sealed partial class AppModel : Instance, ILibrary
 {
     private const int StepsOfResource = 4000;
 
     private readonly List<(Value Condition, Func<Value> Run)> _deferred = [];
 
-    /// <summary>The resource whose deployment a callback is changing.</summary>
+    /// <summary>The resource whose deployment callback is currently running.</summary>
     private AppResource? _configured;
 
     public AppModel(AppHost host, Evaluation evaluation, HostConfiguration configuration, bool isPublished)
@@ -28,17 +31,17 @@ internal sealed partial class AppModel : Instance, ILibrary
 
     public HostConfiguration Configuration { get; }
 
-    /// <summary>False in run mode.</summary>
+    /// <summary>True in publish mode; false in run mode.</summary>
     public bool IsPublished { get; }
 
-    /// <summary>True once its program has asked for the mode, or said how something is published.</summary>
+    /// <summary>True if the program has queried the execution mode or configured how a resource is published.</summary>
     public bool MindsPublishing { get; set; }
 
     public Interpreter Program { get; }
 
     public Evaluation Evaluation => Program.Evaluation;
 
-    /// <summary>In the order in which they are added.</summary>
+    /// <summary>The resources, in the order in which they were added.</summary>
     public List<AppResource> Resources { get; } = [];
 
     public Value ExecutionContext =>
@@ -77,7 +80,10 @@ internal sealed partial class AppModel : Instance, ILibrary
     public void Defer(AppResource about, Func<Value> step) =>
         _deferred.Add((Program.Branches.Condition is { } open && open != about.Condition ? open : true, step));
 
-    /// <summary>Runs a callback that changes how a resource is deployed. Where it hands that on to code which is not in the tree, the outcome is not known.</summary>
+    /// <summary>
+    /// Runs a callback that changes how a resource is deployed. If it calls code outside the scanned files, the result is
+    /// unknown.
+    /// </summary>
     public Value Configure(AppResource resource, MethodCall call, params Value[] handed)
     {
         _configured = resource;
@@ -101,7 +107,7 @@ internal sealed partial class AppModel : Instance, ILibrary
             _ => null,
         };
 
-    /// <summary>What is not followed is a gap where it may change the model.</summary>
+    /// <summary>Handles a call that cannot be interpreted by reporting a gap if the call may change the model.</summary>
     public void Miss(Value receiver, MethodCall call)
     {
         if (
@@ -153,14 +159,16 @@ internal sealed partial class AppModel : Instance, ILibrary
             _ => null,
         };
 
-    /// <summary>The resource that a value is, or names; null for none.</summary>
+    /// <summary>Returns the resource that a value is or names, or null.</summary>
     public AppResource? Find(Value value) =>
         value.Data as AppResource ?? (value.IsNull ? null : Resources.Find(r => r.Own == value.Data || r.Name == value.Text));
 
-    /// <summary>A path as the app host writes it, relative to the scanned root; null where it is not known or leads outside.</summary>
+    /// <summary>
+    /// Resolves a path in the AppHost against the scanned root. Returns null if it is unknown or outside the root.
+    /// </summary>
     public string? PathOf(Value path) => path is { Unknown: null, Text: { } text } ? RootedPath.Resolve(Host.Folder, text) : null;
 
-    /// <summary>Null for a method that is not known and is given no name.</summary>
+    /// <summary>Adds the resource for an <c>Add…</c> call. Returns null for an unknown method without a name argument.</summary>
     public AppResource? Add(MethodCall call)
     {
         var known = Integrations.Find(call.Name);
@@ -185,7 +193,9 @@ internal sealed partial class AppModel : Instance, ILibrary
         return resource;
     }
 
-    /// <summary>Of two with one name, each in a branch of its own, nobody knows which is deployed.</summary>
+    /// <summary>
+    /// Adds a resource. Different branches may add the same name, in which case it is unknown which is deployed.
+    /// </summary>
     public AppResource Add(Value name, Integration integration, SourcePosition at, AppResource? parent = null)
     {
         Evaluation.Budget.Spend(StepsOfResource);
@@ -230,23 +240,13 @@ internal sealed partial class AppModel : Instance, ILibrary
         switch (call.Name)
         {
             case "AddParameter" or "AddParameterFromConfiguration":
-                var written = call[1, "value"].Data is Function ? Program.Call(call[1]) : call[1, "value"];
-                var isSecret = call
-                    .Arguments.Index()
-                    .Any(a =>
-                        a.Item.Value.Data is true
-                        && (a.Item.Name == "secret" || (a.Item.Name is null && (a.Index != 2 || call.Name != "AddParameter")))
-                    );
-                resource.Given =
-                    isSecret ? Program.Unknown($"the parameter '{resource.Name}' is secret")
-                    : call.Name == "AddParameter" && written.Data is string ? written
-                    : Configuration.Find(written.Data as string ?? "Parameters:" + resource.Name);
+                resource.Given = ReadParameterValue(resource, call);
                 break;
             case "AddConnectionString" when !call.Callback.IsNull:
                 Program.Call(call.Callback, resource.Given = new BaseLibrary(Program, this).TextBuilder());
                 break;
             case "AddConnectionString":
-                // What a developer has set for the own machine says nothing of what is given when it is deployed.
+                // A connection string for the developer's machine does not indicate the deployed value.
                 var text =
                     call[1].Text?.AsSpan().ContainsAny("=:") == true
                         ? call[1]
@@ -291,7 +291,26 @@ internal sealed partial class AppModel : Instance, ILibrary
         }
     }
 
-    /// <summary>Functions that are given no storage for their host share one account.</summary>
+    private Value ReadParameterValue(AppResource resource, MethodCall call)
+    {
+        var argument = call[1, "value"].Data is Function ? Program.Call(call[1]) : call[1, "value"];
+        var isSecret = call
+            .Arguments.Index()
+            .Any(a =>
+                a.Item.Value.Data is true
+                && (a.Item.Name == "secret" || (a.Item.Name is null && (a.Index != 2 || call.Name != "AddParameter")))
+            );
+        if (isSecret)
+        {
+            return Program.Unknown($"the parameter '{resource.Name}' is secret");
+        }
+
+        return call.Name == "AddParameter" && argument.Data is string
+            ? argument
+            : Configuration.Find(argument.Data as string ?? "Parameters:" + resource.Name);
+    }
+
+    /// <summary>Assigns a shared storage account to an Azure Functions project that has no host storage.</summary>
     private Value WithHostStorage(AppResource functions) =>
         !functions.Environment[ResourceCalls.HostStorage].IsNull
             ? Value.Null
@@ -303,20 +322,29 @@ internal sealed partial class AppModel : Instance, ILibrary
                 )
             )!;
 
-    /// <summary>An object of a class of the program, or of Aspire. It becomes a container by <c>WithImage</c>.</summary>
+    /// <summary>
+    /// Adds a resource object that was passed to <c>AddResource</c>. <c>WithImage</c> later makes it a container.
+    /// </summary>
     private AppResource AddOwn(Instance own, MethodCall call)
     {
-        var parent =
-            own.IsA("IResourceWithParent") == true && own.IsA("ContainerResource") != true
-                ? own.Arguments.Select(a => a.Data is Instance ? Find(a) : null).FirstOrDefault(r => r is not null)
-                : null;
-        var kind =
-            own.IsA("ExecutableResource") == true ? ResourceKind.Executable
-            : own.IsA("ParameterResource") == true ? ResourceKind.Value
-            : ResourceKind.External;
+        var isChild = own.IsA("IResourceWithParent") == true && own.IsA("ContainerResource") != true;
+        var parent = isChild
+            ? own.Arguments.Where(a => a.Data is Instance).Select(Find).FirstOrDefault(r => r is not null)
+            : null;
+        var kind = GetCustomResourceKind(own);
         var resource = Add(own.Arguments.FirstOrDefault(a => a.Data is string, own.Type), new(kind), call.At!, parent);
         (resource.Own, own.Members["Name"]) = (own, resource.Name);
         resource.Given = kind == ResourceKind.Value ? Program.Unknown("it is computed when the AppHost runs") : Value.Null;
         return resource;
+    }
+
+    private static ResourceKind GetCustomResourceKind(Instance instance)
+    {
+        if (instance.IsA("ExecutableResource") == true)
+        {
+            return ResourceKind.Executable;
+        }
+
+        return instance.IsA("ParameterResource") == true ? ResourceKind.Value : ResourceKind.External;
     }
 }

@@ -3,7 +3,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Aspire;
 
-/// <summary>A resource of an app model. It stands for its <c>IResourceBuilder</c> too.</summary>
+/// <summary>Represents a resource of an app model, and also its <c>IResourceBuilder</c>.</summary>
 internal sealed class AppResource(AppModel model, string name, Integration integration, SourcePosition at) : Instance
 {
     private readonly Integration _added = integration;
@@ -14,19 +14,19 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
 
     public Integration Integration { get; set; } = integration;
 
-    /// <summary>The server of a database, the account of a queue.</summary>
+    /// <summary>The parent resource, such as the server of a database or the account of a queue, or null.</summary>
     public AppResource? Parent { get; init; }
 
-    /// <summary>The unknown that decides whether it is added; null where it surely is.</summary>
+    /// <summary>The unresolved condition under which the resource is added, or null if it is always added.</summary>
     public Value? Condition { get; } = model.Program.Branches.Condition;
 
-    /// <summary>The object that was handed to <c>AddResource</c>.</summary>
+    /// <summary>The object that was passed to <c>AddResource</c>, or null.</summary>
     public Instance? Own { get; set; }
 
-    /// <summary>Its project file, Dockerfile or template, relative to the scanned root.</summary>
+    /// <summary>The path of the project file, Dockerfile or template, relative to the scanned root.</summary>
     public string? Path { get; set; }
 
-    /// <summary>Why nobody knows how it runs; null where the model says it.</summary>
+    /// <summary>The reason why the resource's deployment is unknown, or null if the model specifies it.</summary>
     public string? UnknownReason { get; set; }
 
     public List<(AppResource Other, StartCondition Until, SourcePosition At)> Waits { get; } = [];
@@ -37,16 +37,16 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
 
     public List<Value> CommandLine { get; } = [];
 
-    /// <summary>Of YARP: each route as its settings would have it, with its cluster under <c>Cluster</c>.</summary>
+    /// <summary>The routes of a YARP resource in configuration form, each with its cluster under <c>Cluster</c>.</summary>
     public List<Value> Routes { get; } = [];
 
-    /// <summary>What it is told of by <c>WithReference</c>.</summary>
+    /// <summary>The resources that were passed to <c>WithReference</c>.</summary>
     public HashSet<AppResource> References { get; } = [];
 
-    /// <summary>Of a component of Dapr its metadata.</summary>
+    /// <summary>The environment variables or, for a Dapr component, its metadata.</summary>
     public Instance Environment => Part(nameof(Environment));
 
-    /// <summary>What <c>ConfigureInfrastructure</c> and <c>WithProperties</c> change.</summary>
+    /// <summary>The provisioning object that <c>ConfigureInfrastructure</c> and <c>WithProperties</c> modify.</summary>
     public Instance Infrastructure => Part(nameof(Infrastructure));
 
     public Value Replicas
@@ -67,7 +67,7 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
         set => Set(value);
     }
 
-    /// <summary>The text that stands for it, where it is a parameter or an address that the model gives.</summary>
+    /// <summary>The value of a parameter, or the address that the model specifies for an external resource.</summary>
     public Value Given
     {
         get => this[nameof(Given)];
@@ -86,7 +86,7 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
         set => Set(value);
     }
 
-    /// <summary>True where its manifest has only a connection string for it. A compute environment deploys it all the same.</summary>
+    /// <summary>True if the manifest contains only a connection string for it. A compute environment still deploys it.</summary>
     public Value IsConnectionString
     {
         get => this[nameof(IsConnectionString)];
@@ -99,14 +99,14 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
         set => Set(value);
     }
 
-    /// <summary>True where it is bound to a persistent volume of the cluster.</summary>
+    /// <summary>True if the resource is bound to a Kubernetes persistent volume.</summary>
     public bool HasClaim { get; set; }
 
     public WorkloadRole Role { get; set; }
 
     public AppResource? ComputeEnvironment { get; set; }
 
-    /// <summary>The options of its sidecar of Dapr; null without one.</summary>
+    /// <summary>The options of the resource's Dapr sidecar, or a null value if it has none.</summary>
     public Value Sidecar
     {
         get => this[nameof(Sidecar)];
@@ -119,13 +119,15 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
 
     public bool IsProgram => HasImage || Kind is ResourceKind.Executable or ResourceKind.StaticFiles;
 
-    /// <summary>What is lost when it is: itself or its server. Each database of Azure SQL has its own redundancy.</summary>
+    /// <summary>
+    /// The resource that fails as a unit with this one: its server, or itself. Each Azure SQL database has its own redundancy.
+    /// </summary>
     public AppResource Server =>
         Parent is null || Parent is { Parent: null, Kind: ResourceKind.Cloud, Integration.Class: "SqlDatabase" }
             ? this
             : Parent.Server;
 
-    /// <summary>The name by which the others reach it.</summary>
+    /// <summary>The host name by which other resources reach this one.</summary>
     public string Host => Server.Name.ToLowerInvariant();
 
     public Value ConnectionString =>
@@ -146,12 +148,21 @@ internal sealed class AppResource(AppModel model, string name, Integration integ
             _ when Own?.IsA(type) == true => true,
             "ContainerResource" => Kind == ResourceKind.Container && Parent is null,
             "ParameterResource" => Kind == ResourceKind.Value,
-            _ => RowOf(type, "DatabaseResource") is { } server ? Parent is not null && server == _added
-            : (RowOf(type, "Resource") ?? RowOf(type, "ServerResource")) is { } row ? row == _added && Server == this
-            : null,
+            _ => IsIntegrationResourceType(type),
         };
 
-    /// <summary>The class of a resource is called after the method that adds it.</summary>
+    /// <summary>Returns whether this resource is of an integration's resource class, or null if the class is unknown.</summary>
+    private bool? IsIntegrationResourceType(string type)
+    {
+        if (RowOf(type, "DatabaseResource") is { } server)
+        {
+            return Parent is not null && server == _added;
+        }
+
+        return (RowOf(type, "Resource") ?? RowOf(type, "ServerResource")) is { } row ? row == _added && Server == this : null;
+    }
+
+    /// <summary>Finds the integration for a resource class, which is named after the method that adds it.</summary>
     private static Integration? RowOf(string type, string ending) =>
         type.EndsWith(ending, StringComparison.Ordinal) ? Integrations.Find("Add" + type[..^ending.Length]) : null;
 

@@ -3,7 +3,9 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Aspire;
 
-/// <summary>App hosts of Aspire, and the manifests that they publish. Publish mode is the deployment, run mode a variant of it for development.</summary>
+/// <summary>
+/// Reads Aspire AppHosts and their published manifests. Publish mode is the deployment, and run mode is its development variant.
+/// </summary>
 internal sealed class AspireFormat : IManifestFormat
 {
     private const string Development = "Development";
@@ -49,7 +51,7 @@ internal sealed class AspireFormat : IManifestFormat
         }
     }
 
-    /// <summary>An empty model, with the configuration of its mode.</summary>
+    /// <summary>Creates an empty model with the configuration of the given mode.</summary>
     public static AppModel NewModel(AppHost host, ManifestReading reading, bool isPublished)
     {
         var evaluation = new Evaluation(reading, new(), "Aspire", host.File.Start);
@@ -65,11 +67,12 @@ internal sealed class AspireFormat : IManifestFormat
     private static void Declare(AppModel model, bool isVariant, ManifestReading reading)
     {
         var (evaluation, host) = (model.Evaluation, model.Host);
+        var (idSuffix, name) = isVariant ? ("@run", "run mode") : ("", host.Name);
         var target = new TargetDeclaration
         {
-            Id = $"aspire:{host.Name}{(isVariant ? "@run" : "")}",
+            Id = $"aspire:{host.Name}{idSuffix}",
             Kind = TargetKind.Aspire,
-            Name = isVariant ? "run mode" : host.Name,
+            Name = name,
             IsVariant = isVariant,
             Variant = model.IsPublished ? null : "run mode",
             RenderedFrom = [host.File.Path],
@@ -84,18 +87,20 @@ internal sealed class AspireFormat : IManifestFormat
             );
         }
 
-        // Beside a cluster or a cloud that runs programs, what it lacks counts only where it is judged.
+        // If a cluster or cloud target also runs programs, the AppHost's gaps count only if the AppHost is analyzed.
         var isAside =
             isVariant
             || reading.Targets.Exists(t =>
                 (t.IsCloud || t.Kind == TargetKind.Kubernetes) && t.Workloads.Any(w => !w.Containers.IsEmpty)
             );
-        reading.AddGaps(
-            !isAside ? evaluation.Gaps
-            : target.Workloads.IsEmpty && !isVariant
-                ? evaluation.Gaps.Select(gap => gap with { Kind = GapKind.Note, Deploys = null })
-            : []
-        );
+        if (!isAside)
+        {
+            reading.AddGaps(evaluation.Gaps);
+        }
+        else if (target.Workloads.IsEmpty && !isVariant)
+        {
+            reading.AddGaps(evaluation.Gaps.Select(gap => gap with { Kind = GapKind.Note, Deploys = null }));
+        }
         reading.AddTarget(target with { Gaps = isAside ? [.. evaluation.Gaps] : [] });
     }
 }

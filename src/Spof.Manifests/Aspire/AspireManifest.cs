@@ -5,7 +5,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Aspire;
 
-/// <summary>The manifest that an app host publishes. It has no number of instances and no order of starts.</summary>
+/// <summary>Reads the manifest that an AppHost publishes. The manifest has no instance counts and no startup order.</summary>
 internal static partial class AspireManifest
 {
     public static bool IsOne(ManifestFile file) =>
@@ -13,7 +13,7 @@ internal static partial class AspireManifest
         || file.Text.Contains("json.schemastore.org/aspire", StringComparison.Ordinal)
         || (file.Name.Contains("manifest", StringComparison.Ordinal) && ProgramType().IsMatch(file.Text));
 
-    /// <summary>A program that the manifest has and the app host, as it is read, has not, is a gap.</summary>
+    /// <summary>Reports a gap for each project or container that is in the manifest but not in the AppHost's model.</summary>
     public static void Compare(ManifestFile manifest, AppModel model)
     {
         foreach (
@@ -28,7 +28,7 @@ internal static partial class AspireManifest
         }
     }
 
-    /// <summary>The model of a manifest whose app host is not in the tree.</summary>
+    /// <summary>Fills a model from a manifest whose AppHost is not in the scanned files.</summary>
     public static void Fill(AppModel model)
     {
         var (all, start) = (ResourcesIn(model.Host.File, model), model.Evaluation.Start);
@@ -49,30 +49,34 @@ internal static partial class AspireManifest
 
         Value Expand(Value text) =>
             model.Evaluation.Nested(() =>
-                model.Program.Join(
-                    "",
-                    Placeholder()
-                        .Replace(text.Text ?? "", found =>
-                        {
-                            var (name, part) = (found.Groups[1].Value, found.Groups[2].Value);
-                            var other = all.GetValueOrDefault(name, Value.Null);
-                            return other["type"].Text?.StartsWith("parameter", StringComparison.Ordinal) == true
-                                || part == "value"
-                                    ? model.Evaluation.Missing("the parameter", name, null).Text!
-                                : part == "connectionString" && KindOf(other) != ResourceKind.External ? Expand(other[part]).Text!
-                                : part switch
-                                {
-                                    "url" or "connectionString" => "http://" + name,
-                                    "port" or "targetPort" => ResourceCalls.AnyPort,
-                                    "scheme" => "http",
-                                    _ => name,
-                                };
-                        })
-                ) with
+                model.Program.Join("", Placeholder().Replace(text.Text ?? "", ExpandPlaceholder)) with
                 {
                     At = text.At,
                 }
             );
+
+        string ExpandPlaceholder(Match match)
+        {
+            var (resourceName, property) = (match.Groups[1].Value, match.Groups[2].Value);
+            var referenced = all.GetValueOrDefault(resourceName, Value.Null);
+            if (referenced["type"].Text?.StartsWith("parameter", StringComparison.Ordinal) == true || property == "value")
+            {
+                return model.Evaluation.Missing("the parameter", resourceName, null).Text!;
+            }
+
+            if (property == "connectionString" && KindOf(referenced) != ResourceKind.External)
+            {
+                return Expand(referenced[property]).Text!;
+            }
+
+            return property switch
+            {
+                "url" or "connectionString" => "http://" + resourceName,
+                "port" or "targetPort" => ResourceCalls.AnyPort,
+                "scheme" => "http",
+                _ => resourceName,
+            };
+        }
     }
 
     private static ValueMap ResourcesIn(ManifestFile manifest, AppModel model) =>

@@ -8,7 +8,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Aspire;
 
-/// <summary>Turns an app model into the declarations of what is deployed for it.</summary>
+/// <summary>Converts an app model to the declarations of the workloads, names and routes that it deploys.</summary>
 internal sealed class AspireTarget(AppModel model, ManifestReading reading)
 {
     private static readonly string[] PublishingCommands =
@@ -39,9 +39,11 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
             .Select(Publish)
             .ToList();
         var deployed = all.FindAll(p => p.Resource.Kind != ResourceKind.Environment);
-        var cloud = all.Select(p => p.ToCloud()).OfType<CloudResource>().ToList() is [_, ..] resources
-            ? new CloudTarget(resources, model.Evaluation).Declare(head).Workloads.ToDictionary(w => w.Id)
-            : [];
+        var cloudResources = all.Select(p => p.ToCloud()).OfType<CloudResource>().ToList();
+        var cloud =
+            cloudResources.Count > 0
+                ? new CloudTarget(cloudResources, model.Evaluation).Declare(head).Workloads.ToDictionary(w => w.Id)
+                : [];
         var files = new PublishedFiles(
             model.IsPublished ? deployed.ConvertAll(p => p.Resource) : [],
             _azd?.Infrastructure,
@@ -55,21 +57,7 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
         var named = NamedBy(parts.SelectMany(part => part.Workload.Containers).SelectMany(container => container.Environment));
         parts.RemoveAll(part => !Counts(part.Published, named) && files.TwinOf(part.Published.Resource) is null);
         var ids = parts.ToDictionary(part => part.Published.Resource.Host, part => part.Workload.Id);
-        var withChildren = model.Resources.ToLookup(r => r.Server);
-        ImmutableArray<NameDeclaration> names =
-        [
-            .. from seenFrom in parts.Select(part => part.Workload.Scope).Distinct()
-            from part in parts
-            from resource in withChildren[part.Published.Resource]
-            select new NameDeclaration
-            {
-                Id = $"aspire:{resource.Name}",
-                Name = resource.Host,
-                Scope = seenFrom,
-                WorkloadIds = [part.Workload.Id],
-                At = part.Workload.At,
-            },
-        ];
+        var names = CreateNames(parts);
         var views = parts.ConvertAll(part => part.Published.Container.ViewIn(part.Workload));
         var clusters = ClusterDetection.Find(views, new HostNames(names));
         var proxies = parts
@@ -110,29 +98,56 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
             ],
             Names = [.. names, .. files.Targets.SelectMany(t => t.Names)],
             Routes = routes,
-            Exposures =
-            [
-                .. exposures,
-                .. from part in parts
-                let isPublic = part.Published.Resource.IsPublic
-                where !isPublic.IsNull && !exposures.Exists(e => e.TargetId == part.Workload.Id || part.Workload.Cloud is null)
-                from id in routes
-                    .Where(route => route.ViaWorkloadId == part.Workload.Id)
-                    .Select(route => route.Id)
-                    .DefaultIfEmpty(part.Workload.Id)
-                select new ExposureDeclaration(
-                    id,
-                    ExposureKind.PublishedPort,
-                    id,
-                    null,
-                    part.Published.Resource.ToEvidence(isPublic.At, "external endpoint")
-                ),
-            ],
+            Exposures = [.. exposures, .. GetExternalEndpoints(parts, routes, exposures)],
             Unknowns = [.. proxies.SelectMany(proxy => proxy.Unknowns), .. files.Targets.SelectMany(t => t.Unknowns)],
         };
     }
 
-    /// <summary>External endpoints and replicas are written for a deployment. What was not understood may hide any of it.</summary>
+    /// <summary>Creates a host name for each deployed resource and its children, in every scope of the target.</summary>
+    private ImmutableArray<NameDeclaration> CreateNames(List<(PublishedResource Published, WorkloadDeclaration Workload)> parts)
+    {
+        var resourcesByServer = model.Resources.ToLookup(r => r.Server);
+        return
+        [
+            .. from scope in parts.Select(part => part.Workload.Scope).Distinct()
+            from part in parts
+            from resource in resourcesByServer[part.Published.Resource]
+            select new NameDeclaration
+            {
+                Id = $"aspire:{resource.Name}",
+                Name = resource.Host,
+                Scope = scope,
+                WorkloadIds = [part.Workload.Id],
+                At = part.Workload.At,
+            },
+        ];
+    }
+
+    /// <summary>Returns an exposure for each external endpoint that the published files do not already cover.</summary>
+    private static IEnumerable<ExposureDeclaration> GetExternalEndpoints(
+        List<(PublishedResource Published, WorkloadDeclaration Workload)> parts,
+        ImmutableArray<RouteDeclaration> routes,
+        List<ExposureDeclaration> publishedExposures
+    ) =>
+        from part in parts
+        let isPublic = part.Published.Resource.IsPublic
+        where !isPublic.IsNull && !publishedExposures.Exists(e => e.TargetId == part.Workload.Id || part.Workload.Cloud is null)
+        from id in routes
+            .Where(route => route.ViaWorkloadId == part.Workload.Id)
+            .Select(route => route.Id)
+            .DefaultIfEmpty(part.Workload.Id)
+        select new ExposureDeclaration(
+            id,
+            ExposureKind.PublishedPort,
+            id,
+            null,
+            part.Published.Resource.ToEvidence(isPublic.At, "external endpoint")
+        );
+
+    /// <summary>
+    /// Returns true if the AppHost may be used for deployment. External endpoints and replicas suggest that it is, and code that
+    /// could not be interpreted may hide either.
+    /// </summary>
     private bool MayBePublished() =>
         model.MindsPublishing
         || _environments.Count > 0
@@ -144,7 +159,7 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
             .Any(path => RootedPath.FileName(path).StartsWith("aspirate", StringComparison.Ordinal))
         || Kubernetes.Deployments.Script.With(reading.Files, PublishingCommands).Any();
 
-    /// <summary>The hosts in some settings and in those of the components of Dapr.</summary>
+    /// <summary>Returns the hosts that the given settings and the Dapr components reference.</summary>
     private HashSet<string?> NamedBy(IEnumerable<Setting> settings) =>
         [
             .. settings
@@ -156,7 +171,10 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
                 .SelectMany(s => s.Endpoints.Select(e => e.Host).Append(s.Plain)),
         ];
 
-    /// <summary>What runs elsewhere counts where something is told its name. So does a server of Azure SQL beside its databases.</summary>
+    /// <summary>
+    /// Returns true if a resource belongs in the target. A resource that is deployed elsewhere, or an Azure SQL server that has
+    /// databases, is included only if a setting references it.
+    /// </summary>
     private bool Counts(PublishedResource published, HashSet<string?> named) =>
         named.Contains(published.Resource.Host)
         || published.IsDropped
@@ -165,6 +183,7 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
             && !model.Resources.Exists(other => other.Parent == published.Resource && other.Server == other)
         );
 
+    /// <summary>Returns true if a workload has instances. Otherwise, reports a gap and returns false.</summary>
     private bool Runs(WorkloadDeclaration workload)
     {
         if (workload.Instances.Max == 0)
@@ -179,19 +198,8 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
     private PublishedResource Publish(IEnumerable<AppResource> ofOneName)
     {
         var resource = ofOneName.First();
-        var environment =
-            resource.ComputeEnvironment is { } chosen && _environments.Contains(chosen) ? chosen
-            : _environments is [{ Condition: null } only] ? only
-            : null;
-
-        // Before there were environments, one call of PublishAsAzureContainerApp brought that publisher in for all.
-        var publisher = environment?.Integration.Publisher
-            ?? (
-                _environments.Count > 0 ? Publisher.Unknown
-                : model.Resources.Exists(r => r.Members.ContainsKey(Publisher.ContainerApps.Callback)) ? Publisher.ContainerApps
-                : _azd is not null ? Publisher.AzureDeveloper
-                : Publisher.None
-            );
+        var environment = FindComputeEnvironment(resource);
+        var publisher = environment?.Integration.Publisher ?? GetDefaultPublisher();
         return new(model, resource, environment, publisher)
         {
             HasAlternative = ofOneName.Count() > 1,
@@ -199,6 +207,33 @@ internal sealed class AspireTarget(AppModel model, ManifestReading reading)
                 ? Value.Null
                 : AzureDeveloperProject.ReplicasInTemplate(model.Host.Folder, resource.Name, model.Evaluation),
         };
+    }
+
+    private AppResource? FindComputeEnvironment(AppResource resource)
+    {
+        if (resource.ComputeEnvironment is { } chosen && _environments.Contains(chosen))
+        {
+            return chosen;
+        }
+
+        return _environments is [{ Condition: null } only] ? only : null;
+    }
+
+    private Publisher GetDefaultPublisher()
+    {
+        if (_environments.Count > 0)
+        {
+            return Publisher.Unknown;
+        }
+
+        // In Aspire versions without compute environments, one PublishAsAzureContainerApp call enables that publisher for all
+        // resources.
+        if (model.Resources.Exists(r => r.Members.ContainsKey(Publisher.ContainerApps.Callback)))
+        {
+            return Publisher.ContainerApps;
+        }
+
+        return _azd is not null ? Publisher.AzureDeveloper : Publisher.None;
     }
 
     private WorkloadDeclaration Complete(

@@ -8,8 +8,8 @@ using Spof.Text;
 namespace Spof.Manifests.Aspire;
 
 /// <summary>
-/// The configuration of an app host: its settings files, and over them what the user gives. A key that nobody sets is unknown, unless the program says itself
-/// what it does without.
+/// Represents the configuration of an AppHost: its settings files, overridden by the user's parameters. A key that is not set is
+/// unknown, unless the program specifies a default for it.
 /// </summary>
 internal sealed class HostConfiguration
 {
@@ -18,13 +18,14 @@ internal sealed class HostConfiguration
     private readonly Dictionary<string, string> _unsetByMark = [];
     private readonly string _folder;
 
-    /// <summary>True once the program has added a source that is not in the tree: it may set any key.</summary>
+    /// <summary>True if the program has added a configuration source outside the scanned files, which may set any key.</summary>
     private bool _isOpen;
 
-    /// <param name="folder">Of the app host.</param>
-    /// <param name="environment">Chooses the second file.</param>
-    /// <param name="stated">Each as <c>key=value</c>.</param>
-    /// <param name="evaluation">Of the app host.</param>
+    /// <summary>Loads the settings files and applies the user's parameters.</summary>
+    /// <param name="folder">The folder of the AppHost.</param>
+    /// <param name="environment">The environment name, which selects <c>appsettings.{environment}.json</c>.</param>
+    /// <param name="stated">The user's parameters, each as <c>key=value</c>.</param>
+    /// <param name="evaluation">The evaluation context of the AppHost.</param>
     public HostConfiguration(string folder, string environment, IEnumerable<string> stated, Evaluation evaluation)
     {
         (Environment, _evaluation, _folder) = (environment, evaluation, folder);
@@ -38,10 +39,10 @@ internal sealed class HostConfiguration
 
     public string Environment { get; }
 
-    /// <summary>The keys for which the program went the way that it goes without them.</summary>
+    /// <summary>The keys that were assumed to be unset, so that the program used its default.</summary>
     public SortedSet<string> TakenAsUnset { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The keys that the program has asked for.</summary>
+    /// <summary>The keys that the program has read.</summary>
     public HashSet<string> Asked { get; } = [];
 
     public Value Find(string key)
@@ -76,35 +77,50 @@ internal sealed class HostConfiguration
         return Value.Null;
     }
 
-    /// <summary>An <c>IConfiguration</c>.</summary>
+    /// <summary>Returns an interpreted <c>IConfiguration</c> object for the section at a path.</summary>
     public Value Section(string path, Interpreter program) =>
         Instance.Answering(call =>
             (call.Name, Below(path, program.TextOf(call[0]).String)) switch
             {
                 (MethodCall.Indexer, var key) => Find(key),
                 ("GetConnectionString", var key) => Find(ConfigurationKey.ConnectionStrings + key),
-                ("GetValue", var key) => (call.Arguments.Count > 1 ? Settle(Find(key)).Or(call[1]) : Find(key)) is var text
-                && call.TypeArguments is [{ Last: "string" }]
-                    ? text
-                    : BaseLibrary.Parse(text, call.TypeArguments is [var wanted] ? wanted.Declared : null),
+                ("GetValue", var key) => GetTypedValue(key, call),
                 ("GetSection" or "GetRequiredSection", var key) => Section(key, program),
-                ("GetChildren", _) => ChildrenOf(path) is [_, ..] children
-                    ? Value.ListOf(children.Select(child => Section(Below(path, child), program)))
-                    : Find(path),
+                ("GetChildren", _) => GetChildSections(path, program),
                 ("Exists", _) => ChildrenOf(path).Count > 0 || !Settle(Find(path)).IsNull,
                 ("Value", _) => Find(path),
                 ("Key", _) => path.Split(':')[^1],
-                ("Get", _) => Bind(path, call.TypeArguments is [var type] ? type.Declared : null, program),
-                ("Bind", var key) when call.Values.LastOrDefault()?.Data is Instance options => options.Fill(
-                    (
-                        Settle(Bind(call.Arguments.Count > 1 ? key : path, options.Class, program)).Data as Instance
-                    )?.Members.Select(m => (m.Key, m.Value)) ?? []
+                ("Get", _) => Bind(path, GetDeclaredTypeArgument(call), program),
+                ("Bind", var key) when call.Values.LastOrDefault()?.Data is Instance options => BindInto(
+                    options,
+                    call.Arguments.Count > 1 ? key : path,
+                    program
                 ),
                 (MethodCall.IndexerSetter, var key) => _values[key] = call[1],
                 (['A', 'd', 'd', ..], _) => AddSource(call, program),
                 _ => null,
             }
         );
+
+    private static SourceType? GetDeclaredTypeArgument(MethodCall call) =>
+        call.TypeArguments is [var type] ? type.Declared : null;
+
+    private Value GetTypedValue(string key, MethodCall call)
+    {
+        var text = call.Arguments.Count > 1 ? Settle(Find(key)).Or(call[1]) : Find(key);
+        return call.TypeArguments is [{ Last: "string" }] ? text : BaseLibrary.Parse(text, GetDeclaredTypeArgument(call));
+    }
+
+    private Value GetChildSections(string path, Interpreter program) =>
+        ChildrenOf(path) is [_, ..] children
+            ? Value.ListOf(children.Select(child => Section(Below(path, child), program)))
+            : Find(path);
+
+    private Value BindInto(Instance options, string path, Interpreter program)
+    {
+        var bound = Settle(Bind(path, options.Class, program)).Data as Instance;
+        return options.Fill(bound?.Members.Select(m => (m.Key, m.Value)) ?? []);
+    }
 
     private Value AddSource(MethodCall call, Interpreter program)
     {
@@ -157,7 +173,7 @@ internal sealed class HostConfiguration
         ];
     }
 
-    /// <summary>A section as a list, as an object of a class whose properties it has, or else as a dictionary of such.</summary>
+    /// <summary>Binds a section as a list, as an instance of a class with matching properties, or as a dictionary.</summary>
     private Value Bind(string path, SourceType? type, Interpreter program) =>
         _evaluation.Nested(() =>
             ChildrenOf(path) switch

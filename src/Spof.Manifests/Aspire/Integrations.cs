@@ -1,21 +1,21 @@
 namespace Spof.Manifests.Aspire;
 
-/// <summary>What a resource of an app model is.</summary>
+/// <summary>Specifies the kind of a resource in an app model.</summary>
 internal enum ResourceKind
 {
-    /// <summary>Nothing that can be lost: a parameter, an identity, a file, a bundle of references.</summary>
+    /// <summary>A resource that cannot fail, such as a parameter, an identity, a file or a group of references.</summary>
     Value,
     Project,
     Container,
 
-    /// <summary>A process of which no image is built.</summary>
+    /// <summary>A process for which no container image is built.</summary>
     Executable,
 
-    /// <summary>A front end of which publishing makes files for another resource to serve.</summary>
+    /// <summary>A front end that is published as static files for another resource to serve.</summary>
     StaticFiles,
     Cloud,
 
-    /// <summary>Runs or is described elsewhere.</summary>
+    /// <summary>A resource that runs, or is defined, outside the app model.</summary>
     External,
 
     /// <summary>A compute environment.</summary>
@@ -23,31 +23,34 @@ internal enum ResourceKind
     DaprComponent,
 }
 
-/// <summary>What an <c>Add…</c> method of a hosting integration adds.</summary>
-/// <param name="Kind">What it is.</param>
-/// <param name="Type">The image of a container, the type of a resource of a cloud or of a component of Dapr.</param>
-/// <param name="Connection">Its connection string, with <c>*</c> for the host and without credentials.</param>
+/// <summary>Describes the resource that an <c>Add…</c> method of an Aspire hosting integration adds.</summary>
+/// <param name="Kind">The kind of the resource.</param>
+/// <param name="Type">The container image, the cloud resource type or the Dapr component type.</param>
+/// <param name="Connection">The connection string, with <c>*</c> for the host and without credentials.</param>
 internal sealed record Integration(ResourceKind Kind, string? Type = null, string Connection = "http://*")
 {
-    /// <summary>Its class in Azure.Provisioning.</summary>
+    /// <summary>The name of the resource's class in Azure.Provisioning.</summary>
     public string Class { get; init; } = "";
 
-    /// <summary>What Aspire sets on that class, as <c>Sku.Name=Basic</c>.</summary>
+    /// <summary>The values that Aspire sets on that class, in the form <c>Sku.Name=Basic</c>.</summary>
     public string[] Defaults { get; init; } = [];
 
-    /// <summary>The method that adds the same as a managed service.</summary>
+    /// <summary>The name of the method that adds the equivalent managed service, or null.</summary>
     public string? Managed { get; init; }
 
-    /// <summary>True for what is left out of publishing.</summary>
+    /// <summary>True if the resource is excluded from publishing.</summary>
     public bool IsForDevelopment { get; init; }
 
-    /// <summary>True where it is found by service discovery, although it is no program of the model.</summary>
+    /// <summary>True if the resource is resolved through service discovery although it is not a program of the model.</summary>
     public bool IsService { get; init; }
 
     public Publisher? Publisher { get; init; }
 }
 
-/// <summary>The hosting integrations, by their source in microsoft/aspire (13.6), CommunityToolkit/Aspire and that of AWS, all of August 2026.</summary>
+/// <summary>
+/// Lists the known hosting integrations, taken from the source of microsoft/aspire (13.6), CommunityToolkit/Aspire and the AWS
+/// integrations as of August 2026.
+/// </summary>
 internal static class Integrations
 {
     private const string Postgres = "Host=*;Port=5432";
@@ -178,7 +181,7 @@ internal static class Integrations
         )
         .ToDictionary();
 
-    /// <summary>Null for a method that is not known.</summary>
+    /// <summary>Returns the integration for a method name such as <c>AddRedis</c>, or null if it is unknown.</summary>
     public static Integration? Find(string method) => ByMethod.GetValueOrDefault(method);
 
     private static Integration Image(string product, string connection = "http://*") =>

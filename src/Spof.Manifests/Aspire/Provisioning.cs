@@ -3,10 +3,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Aspire;
 
-/// <summary>The objects of Azure.Provisioning. Their properties are called as ARM calls them, but for a leading <c>Is</c>.</summary>
+/// <summary>Models Azure.Provisioning objects. Their property names match ARM's, except for a leading <c>Is</c>.</summary>
 internal static class Provisioning
 {
-    /// <summary>Gives a resource its object, as Aspire fills it.</summary>
+    /// <summary>Creates the provisioning object of a resource with Aspire's default values.</summary>
     public static void Prepare(AppResource resource)
     {
         resource.Members[nameof(resource.Infrastructure)] = new Instance(resource.Integration.Class).Fill(
@@ -26,7 +26,7 @@ internal static class Provisioning
         }
     }
 
-    /// <summary>What the callback of <c>ConfigureInfrastructure</c> is handed.</summary>
+    /// <summary>Creates the argument that is passed to the <c>ConfigureInfrastructure</c> callback.</summary>
     public static Value InfrastructureOf(AppResource resource, AppModel model) =>
         Instance.Answering(call =>
             call.Name is "GetProvisionableResources" or "GetResources"
@@ -39,7 +39,7 @@ internal static class Provisioning
                 : null
         );
 
-    /// <summary>Objects as maps and lists, and members of enumerations as their names.</summary>
+    /// <summary>Converts interpreted objects to maps and lists, and enum members to their names.</summary>
     public static Value ToData(Value value, Interpreter program) =>
         program.Evaluation.Nested(() =>
             value.Data switch

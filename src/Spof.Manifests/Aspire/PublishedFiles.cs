@@ -4,15 +4,18 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Aspire;
 
-/// <summary>The targets that an app host has published into the repository, or brings in as templates. They are evidence of its deployment, and no other system.</summary>
+/// <summary>
+/// Represents the targets that an AppHost has published into the repository or references as templates. They describe the
+/// AppHost's own deployment rather than a separate system.
+/// </summary>
 internal sealed partial class PublishedFiles
 {
     private readonly Dictionary<AppResource, WorkloadDeclaration> _twins = [];
 
-    /// <summary>Takes them out of the reading.</summary>
-    /// <param name="resources">Of the app model.</param>
-    /// <param name="infrastructure">The folder that the Azure Developer CLI deploys for it; null where there is none.</param>
-    /// <param name="reading">What the other formats have found.</param>
+    /// <summary>Finds the published targets and removes them from <paramref name="reading"/>.</summary>
+    /// <param name="resources">The resources of the app model.</param>
+    /// <param name="infrastructure">The folder that the Azure Developer CLI deploys for the AppHost, or null.</param>
+    /// <param name="reading">The results of the other manifest formats.</param>
     public PublishedFiles(IReadOnlyList<AppResource> resources, string? infrastructure, ManifestReading reading)
     {
         var templates = resources.Where(r => r.Kind == ResourceKind.External).ToLookup(r => r.Path);
@@ -31,7 +34,7 @@ internal sealed partial class PublishedFiles
             select (Target: target, Pairs: pairs)
         ).ToList();
 
-        // Several that deploy the same resource are deployments of their own.
+        // If several targets deploy the same resource, they are independent deployments.
         var copies = found.SelectMany(one => one.Pairs).ToLookup(pair => pair.Resource);
         foreach (var (target, pairs) in found.Where(one => one.Pairs.TrueForAll(pair => copies[pair.Resource].Count() == 1)))
         {
@@ -64,10 +67,10 @@ internal sealed partial class PublishedFiles
 
     public List<TargetDeclaration> Targets { get; } = [];
 
-    /// <summary>What they have beside the resources of the model.</summary>
+    /// <summary>The published workloads that correspond to no resource of the app model.</summary>
     public IEnumerable<WorkloadDeclaration> Others => Targets.SelectMany(t => t.Workloads).Except(_twins.Values);
 
-    /// <summary>Null for a resource that they do not have.</summary>
+    /// <summary>Returns the published workload for a resource, or null if there is none.</summary>
     public WorkloadDeclaration? TwinOf(AppResource resource) => _twins.GetValueOrDefault(resource);
 
     private static string Bare(string name) => Decoration().Replace(name.ToLowerInvariant(), "");
@@ -82,7 +85,7 @@ internal sealed partial class PublishedFiles
     [GeneratedRegex("-(deployment|statefulset|containerapp|website)$|[-_]")]
     private static partial Regex Decoration();
 
-    /// <summary>What the publishers write and people do not.</summary>
+    /// <summary>Matches text that Aspire publishers generate and that hand-written files do not contain.</summary>
     [GeneratedRegex(@"aspire-output/|aspire-resource-name|OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY|\.module\.bicep$")]
     private static partial Regex Signature();
 }

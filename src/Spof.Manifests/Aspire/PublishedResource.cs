@@ -4,11 +4,11 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Aspire;
 
-/// <summary>What a publisher makes of one resource, and where that is not what the app model asks for.</summary>
+/// <summary>Describes how a publisher deploys one resource, and how that differs from the app model.</summary>
 /// <param name="model">The app model.</param>
-/// <param name="resource">A resource without a server above it.</param>
-/// <param name="environment">Where it runs; null where the model names nothing.</param>
-/// <param name="publisher">What deploys it.</param>
+/// <param name="resource">A resource that is not part of another server.</param>
+/// <param name="environment">The compute environment of the resource, or null if the model specifies none.</param>
+/// <param name="publisher">The publisher that deploys the resource.</param>
 internal sealed class PublishedResource(AppModel model, AppResource resource, AppResource? environment, Publisher publisher)
 {
     private const string LossRule = "SPOF6011";
@@ -22,21 +22,36 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
 
     public string Id => $"aspire:{resource.Name}";
 
-    /// <summary>The number of instances in a template of the Azure Developer CLI.</summary>
+    /// <summary>The instance count in the resource's Azure Developer CLI template, or a null value.</summary>
     public Value InTemplate { get; init; } = Value.Null;
 
-    /// <summary>True where another resource of the same name may be deployed in its place.</summary>
+    /// <summary>True if another resource of the same name may be deployed instead.</summary>
     public bool HasAlternative { get; init; }
 
-    /// <summary>Why this deployment does not make it; null where it does.</summary>
-    public string? WhyElsewhere =>
-        resource.Kind == ResourceKind.External
-            ? resource.UnknownReason ?? (resource.Path is null ? "the app model only references it" : "a template defines it")
-        : model.IsPublished && (resource.IsExcluded.Data is true || resource.Integration.IsForDevelopment)
-            ? "the AppHost excludes it from publishing"
-        : !resource.IsConnectionString.IsNull && environment is null ? "its manifest has only a connection string for it"
-        : IsDropped ? $"{publisher.Name} does not deploy it"
-        : null;
+    /// <summary>The reason why this deployment does not create the resource, or null if it does.</summary>
+    public string? WhyElsewhere
+    {
+        get
+        {
+            if (resource.Kind == ResourceKind.External)
+            {
+                return resource.UnknownReason
+                    ?? (resource.Path is null ? "the app model only references it" : "a template defines it");
+            }
+
+            if (model.IsPublished && (resource.IsExcluded.Data is true || resource.Integration.IsForDevelopment))
+            {
+                return "the AppHost excludes it from publishing";
+            }
+
+            if (!resource.IsConnectionString.IsNull && environment is null)
+            {
+                return "its manifest has only a connection string for it";
+            }
+
+            return IsDropped ? $"{publisher.Name} does not deploy it" : null;
+        }
+    }
 
     public bool IsDropped =>
         resource
@@ -48,7 +63,9 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             }
         && !publisher.Deploys(resource);
 
-    /// <summary>What the callback for its publisher was handed.</summary>
+    /// <summary>
+    /// The object that was passed to the resource's publisher callback, with the changes that the callback made.
+    /// </summary>
     private Instance Written => resource.Part(publisher.Callback);
 
     private Value Stated =>
@@ -62,7 +79,7 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             .Select(added => added.Find("Spec.MinReplicas"))
             .FirstOrDefault(least => !least.IsNull, Value.Null);
 
-    /// <summary>A new object has nothing of what the publisher put into the old one.</summary>
+    /// <summary>True if the callback replaced the scale object, which discards the values that the publisher set.</summary>
     private bool IsScaleReplaced => Written.Find("Template.Scale").Data is Instance { Type: not ResourceCalls.ScaleOfPublisher };
 
     private Value Replicas => Stated.Or(publisher.KeepsReplicas ? resource.Replicas : Value.Null).Or(1);
@@ -73,18 +90,31 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             ? product
             : null;
 
-    /// <summary>An unknown kind of storage is not said to lose data.</summary>
-    private VolumeKind VolumeKind =>
-        publisher != Publisher.Kubernetes ? publisher.Volumes
-        : resource.HasClaim ? VolumeKind.Claim
-        : environment!.Infrastructure.Find("DefaultStorageType").Text?.ToLowerInvariant() switch
+    /// <summary>The kind of volume that the publisher creates. An unknown storage type is assumed to be persistent.</summary>
+    private VolumeKind VolumeKind
+    {
+        get
         {
-            null or "emptydir" => publisher.Volumes,
-            "hostpath" => VolumeKind.Host,
-            _ => VolumeKind.Claim,
-        };
+            if (publisher != Publisher.Kubernetes)
+            {
+                return publisher.Volumes;
+            }
 
-    /// <summary>The resource that a cloud receives for it; null where none does.</summary>
+            if (resource.HasClaim)
+            {
+                return VolumeKind.Claim;
+            }
+
+            return environment!.Infrastructure.Find("DefaultStorageType").Text?.ToLowerInvariant() switch
+            {
+                null or "emptydir" => publisher.Volumes,
+                "hostpath" => VolumeKind.Host,
+                _ => VolumeKind.Claim,
+            };
+        }
+    }
+
+    /// <summary>Converts the resource to the cloud resource that is deployed for it, or returns null if there is none.</summary>
     public CloudResource? ToCloud()
     {
         if (WhyElsewhere is not null || (resource.IsProgram ? publisher.CloudType : resource.Integration.Type) is not { } type)
@@ -109,9 +139,10 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         return new(Id, Id, type, resource.Name, resource.At, properties);
     }
 
-    /// <param name="scope">Of the target.</param>
-    /// <param name="inCloud">What the catalogue makes of <see cref="ToCloud"/>.</param>
-    /// <param name="inFiles">The same in the published files, which are what is deployed.</param>
+    /// <summary>Creates the workload declaration for the resource.</summary>
+    /// <param name="scope">The name resolution scope of the target.</param>
+    /// <param name="inCloud">The workload that the cloud catalog derives from <see cref="ToCloud"/>, or null.</param>
+    /// <param name="inFiles">The matching workload in the published files, which takes precedence, or null.</param>
     public WorkloadDeclaration Declare(string scope, WorkloadDeclaration? inCloud, WorkloadDeclaration? inFiles)
     {
         var workload = inFiles
@@ -140,24 +171,21 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             };
         }
 
+        var isAwaitedToComplete = model.Resources.Exists(other =>
+            other.Waits.Exists(wait => wait.Other == resource && wait.Until == StartCondition.Completed)
+        );
+        var role = isAwaitedToComplete ? WorkloadRole.Job : resource.Role;
+        var deployerName = inFiles is null ? publisher.Name : "the published file";
+        var skipComparison = (publisher.Platform is null && inFiles is null) || (WhyElsewhere is not null && !IsDropped);
+        var differences = skipComparison ? [] : Differences(workload, own, deployerName);
         return workload with
         {
             Name = resource.Name,
             Kind = Store?.Kind ?? workload.Kind,
             Technology = Store?.Technology ?? workload.Technology,
             Containers = resource.IsProgram && (WhyElsewhere is null || IsDropped) ? [own] : [],
-            Role = model.Resources.Exists(other =>
-                other.Waits.Exists(wait => wait.Other == resource && wait.Until == StartCondition.Completed)
-            )
-                ? WorkloadRole.Job
-                : resource.Role,
-            Checks =
-            [
-                .. workload.Checks,
-                .. (publisher.Platform is null && inFiles is null) || (WhyElsewhere is not null && !IsDropped)
-                    ? []
-                    : Differences(workload, own, inFiles is null ? publisher.Name : "the published file"),
-            ],
+            Role = role,
+            Checks = [.. workload.Checks, .. differences],
         };
     }
 
@@ -174,24 +202,31 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             _ => Count.Unknown(number.Unknown?.Reason ?? "the number of replicas is not in the scanned files"),
         };
 
-    /// <summary>One instance of what may not be there, or may be something else, is no known weakness.</summary>
+    private string? FindUnknownDeploymentReason(WorkloadDeclaration workload)
+    {
+        if ((WhyElsewhere ?? resource.UnknownReason) is { } reason)
+        {
+            return reason;
+        }
+
+        if (publisher == Publisher.AppService && resource.IsProgram && environment?.UnknownReason is { } environmentReason)
+        {
+            return environmentReason;
+        }
+
+        if (resource.IsProgram && Store is null && (publisher == Publisher.Unknown || !publisher.Deploys(resource)))
+        {
+            return "it is unknown how its publisher deploys it";
+        }
+
+        return workload.Instances.Min < 2 || HasAlternative
+            ? (resource.Condition?.Unknown ?? resource.IsExcluded.Unknown)?.Reason
+            : null;
+    }
+
+    /// <summary>Marks the redundancy as unknown if the resource may not be deployed, or may be deployed differently.</summary>
     private WorkloadDeclaration Doubted(WorkloadDeclaration workload) =>
-        (
-            WhyElsewhere
-            ?? resource.UnknownReason
-            ?? (publisher == Publisher.AppService && resource.IsProgram ? environment?.UnknownReason : null)
-            ?? (
-                resource.IsProgram && Store is null && (publisher == Publisher.Unknown || !publisher.Deploys(resource))
-                    ? "it is unknown how its publisher deploys it"
-                    : null
-            )
-            ?? (
-                workload.Instances.Min < 2 || HasAlternative
-                    ? (resource.Condition?.Unknown ?? resource.IsExcluded.Unknown)?.Reason
-                    : null
-            )
-        )
-            is { } reason
+        FindUnknownDeploymentReason(workload) is { } reason
             ? workload with
             {
                 Instances = Count.Unknown(reason),
@@ -207,6 +242,9 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     private WorkloadDeclaration OnPlatform()
     {
         var (isCompose, isCluster) = (publisher == Publisher.Compose, publisher == Publisher.Kubernetes);
+        PlacementDeclaration placement = isCompose
+            ? new() { Host = environment!.Name, LimitedBy = [new(DomainKind.Host, environment.ToEvidence())] }
+            : new();
         return new()
         {
             Id = Id,
@@ -218,57 +256,76 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             InstancesAt = resource.ToEvidence(Replicas.At, $"'{resource.Name}', instances: {CountOf(Replicas)}"),
             InstanceFix = SecondInstance(),
             Volumes = Container.VolumesAs(VolumeKind),
-            Placement = isCompose
-                ? new() { Host = environment!.Name, LimitedBy = [new(DomainKind.Host, environment.ToEvidence())] }
-                : new(),
+            Placement = placement,
             Repair = Written.Find("Restart").Or(Written.Find("Deploy.RestartPolicy")).Data is not (null or "no")
                 ? SelfRepair.OnExit
                 : publisher.Repair,
-            Update =
-                isCompose ? UpdateStyle.AllAtOnce
-                : isCluster ? UpdateStyle.Rolling
-                : UpdateStyle.Unknown,
-            Relocation =
-                isCompose ? Relocation.None
-                : !isCluster ? Relocation.Unknown
-                : Store is null ? Relocation.Elsewhere
-                : Relocation.OnceHostIsGone,
+            Update = (isCompose, isCluster) switch
+            {
+                (true, _) => UpdateStyle.AllAtOnce,
+                (_, true) => UpdateStyle.Rolling,
+                _ => UpdateStyle.Unknown,
+            },
+            Relocation = (isCompose, isCluster) switch
+            {
+                (true, _) => Relocation.None,
+                (_, false) => Relocation.Unknown,
+                (_, true) when Store is null => Relocation.Elsewhere,
+                _ => Relocation.OnceHostIsGone,
+            },
         };
     }
 
-    private WorkloadDeclaration InCloud(WorkloadDeclaration workload) =>
-        resource.IsProgram
-            ? workload with
+    private WorkloadDeclaration InCloud(WorkloadDeclaration workload)
+    {
+        if (resource.IsProgram)
+        {
+            return workload with
             {
                 Cloud = workload.Cloud! with { IsWorker = false },
                 InstanceFix = SecondInstance(),
                 Volumes = Container.VolumesAs(VolumeKind),
                 Checks = workload.Checks.RemoveAll(check => check.Concept == "paas.health-check" && resource.Probes.Count > 0),
-            }
-            : workload with
-            {
-                InstanceFix = workload.InstanceFix is { } fix
-                    ? fix with
-                    {
-                        Caution = $"In the AppHost, set this in 'ConfigureInfrastructure'. {fix.Caution}".TrimEnd(),
-                    }
-                    : null,
             };
+        }
 
-    private Remedy SecondInstance() =>
-        Store is not null
-            ? new(
+        return workload with
+        {
+            InstanceFix = workload.InstanceFix is { } fix
+                ? fix with
+                {
+                    Caution = $"In the AppHost, set this in 'ConfigureInfrastructure'. {fix.Caution}".TrimEnd(),
+                }
+                : null,
+        };
+    }
+
+    private Remedy SecondInstance()
+    {
+        if (Store is not null)
+        {
+            return new(
                 $"Publish it as a service with a standby: {(resource.Integration.Managed is { } managed ? $"'{managed}' with 'RunAsContainer' and high availability, or " : "")}'AddConnectionString' in publish mode for an external server.",
                 "Aspire deploys a data store as one container. A second container would not replicate its data."
-            )
-        : resource.Replicas.Data is > 1L && !publisher.KeepsReplicas && publisher.SecondInstance is { Change: var change } way
-            ? way with
+            );
+        }
+
+        if (
+            resource.Replicas.Data is > 1L
+            && !publisher.KeepsReplicas
+            && publisher.SecondInstance is { Change: var change } remedy
+        )
+        {
+            return remedy with
             {
                 Change = $"Publish its {resource.Replicas.Text} replicas: {char.ToLowerInvariant(change[0])}{change[1..]}",
-            }
-        : resource.Kind == ResourceKind.Project && publisher.KeepsReplicas && Stated.IsNull
+            };
+        }
+
+        return resource.Kind == ResourceKind.Project && publisher.KeepsReplicas && Stated.IsNull
             ? new("Add 'WithReplicas(2)' in the AppHost.")
-        : publisher.SecondInstance;
+            : publisher.SecondInstance;
+    }
 
     private IEnumerable<ConceptCheck> Differences(WorkloadDeclaration deployed, ContainerDeclaration container, string maker)
     {
@@ -318,18 +375,20 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
             && !deployed.Volumes.Any(v => v.MayKeepData)
         )
         {
+            var (replacement, volumeFix) =
+                publisher == Publisher.Kubernetes
+                    ? ("an emptyDir", "Set 'DefaultStorageType' to \"pvc\" in 'WithProperties' of the environment.")
+                    : ("none", "Keep the data in a storage account or a database.");
             yield return Difference(
                 LossRule,
                 "volume",
                 volume.At.At,
-                $"has a volume in the app model, but {maker} gives it {(publisher == Publisher.Kubernetes ? "an emptyDir" : "none")}, so its data is lost with the instance",
-                publisher == Publisher.Kubernetes
-                    ? "Set 'DefaultStorageType' to \"pvc\" in 'WithProperties' of the environment."
-                    : "Keep the data in a storage account or a database."
+                $"has a volume in the app model, but {maker} gives it {replacement}, so its data is lost with the instance",
+                volumeFix
             );
         }
 
-        // A callback, or a container of the model, may add one.
+        // A publisher callback or another container in the model may add the sidecar.
         if (
             publisher.DropsSidecars
             && !resource.Sidecar.IsNull

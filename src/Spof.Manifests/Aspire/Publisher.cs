@@ -1,14 +1,17 @@
 namespace Spof.Manifests.Aspire;
 
-/// <summary>What makes a deployment of an app model, and what it keeps of it. By the source of Aspire 13.6 and of the Azure Developer CLI, August 2026.</summary>
-/// <param name="Name">As the subject of a sentence.</param>
-/// <param name="Platform">The format that it writes; null where that is not known.</param>
-/// <param name="SecondInstance">How a program gets one there.</param>
+/// <summary>
+/// Describes a publisher that turns an Aspire app model into a deployment, and the features of the model that it preserves.
+/// Based on the source of Aspire 13.6 and of the Azure Developer CLI, August 2026.
+/// </summary>
+/// <param name="Name">The display name, phrased as the subject of a sentence.</param>
+/// <param name="Platform">The format that the publisher writes, or null if it is unknown.</param>
+/// <param name="SecondInstance">The advice on how to run a second instance of a workload with this publisher.</param>
 internal sealed record Publisher(string Name, TargetKind? Platform, Remedy SecondInstance)
 {
     private const string ContainerApp = "Microsoft.App/containerApps";
 
-    /// <summary>Where the app host names none, the model is taken at its word.</summary>
+    /// <summary>Gets the publisher assumed if the AppHost specifies none. It preserves the whole app model.</summary>
     public static Publisher None { get; } =
         new("the app model", null, new("Run two instances on different hosts."))
         {
@@ -19,7 +22,7 @@ internal sealed record Publisher(string Name, TargetKind? Platform, Remedy Secon
             Deploys = _ => true,
         };
 
-    /// <summary>One that is not in this table, or of which it is not known which it is.</summary>
+    /// <summary>Gets the publisher assumed if the actual one is unsupported or cannot be determined.</summary>
     public static Publisher Unknown { get; } = None with { Name = "an unknown publisher" };
 
     public static Publisher Compose { get; } =
@@ -86,7 +89,7 @@ internal sealed record Publisher(string Name, TargetKind? Platform, Remedy Secon
             Deploys = resource => resource.HasImage && resource.Image.IsNull,
         };
 
-    /// <summary>Of an app host without a compute environment it sees the manifest alone.</summary>
+    /// <summary>Gets the Azure Developer CLI, which reads only the manifest if there is no compute environment.</summary>
     public static Publisher AzureDeveloper { get; } =
         new(
             "the Azure Developer CLI",
@@ -100,30 +103,30 @@ internal sealed record Publisher(string Name, TargetKind? Platform, Remedy Secon
             CloudType = ContainerApp,
         };
 
-    /// <summary>The method whose callback changes what is written for a resource.</summary>
+    /// <summary>Gets the name of the Aspire method whose callback customizes the output for a resource.</summary>
     public string Callback { get; private init; } = "";
 
-    /// <summary>Where the number of instances stands in what that callback is handed.</summary>
+    /// <summary>Gets the dotted path of the replica count in the object passed to the customization callback.</summary>
     public string ReplicasAt { get; private init; } = "";
 
-    /// <summary>The type of resource that a program becomes; null outside of a cloud.</summary>
+    /// <summary>Gets the cloud resource type that a workload is deployed as, or null if the target is not a cloud.</summary>
     public string? CloudType { get; private init; }
 
     public bool KeepsReplicas { get; private init; }
 
-    /// <summary>True where it writes nothing for <c>WithDaprSidecar</c>.</summary>
+    /// <summary>Gets a value indicating whether the publisher writes nothing for <c>WithDaprSidecar</c>.</summary>
     public bool DropsSidecars { get; private init; }
 
     public bool KeepsProbes { get; private init; }
 
-    /// <summary>What <c>WaitFor</c> becomes; null where no order of starts is kept.</summary>
+    /// <summary>Gets the start condition that <c>WaitFor</c> is published as, or null if start order is lost.</summary>
     public StartCondition? Waits { get; private init; }
 
-    /// <summary>What a volume becomes unless the publisher is told otherwise.</summary>
+    /// <summary>Gets the kind that a volume is published as unless the publisher is configured otherwise.</summary>
     public VolumeKind Volumes { get; private init; } = VolumeKind.Claim;
 
     public SelfRepair Repair { get; private init; } = SelfRepair.OnExitOrUnhealthy;
 
-    /// <summary>False for a program that it leaves out.</summary>
+    /// <summary>Gets a predicate that returns false for a resource that the publisher omits.</summary>
     public Func<AppResource, bool> Deploys { get; private init; } = resource => resource.HasImage;
 }

@@ -4,15 +4,17 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Aspire;
 
-/// <summary>What a call on the builder of a resource does. Most methods of Aspire change nothing that decides what stops, and hand the builder on.</summary>
+/// <summary>
+/// Evaluates one call on an Aspire resource builder. Most Aspire methods do not affect availability and only return the builder.
+/// </summary>
 internal sealed class ResourceCalls(AppModel model, AppResource resource, MethodCall call)
 {
     public const string HostStorage = "AzureWebJobsStorage";
 
-    /// <summary>What stands for a port that the publisher chooses.</summary>
+    /// <summary>The placeholder for a port that the publisher chooses.</summary>
     public const string AnyPort = "{port}";
 
-    /// <summary>The type of the scale that a container app comes with.</summary>
+    /// <summary>The type name of the scale object that the publisher creates for a container app.</summary>
     public const string ScaleOfPublisher = "<scale>";
 
     private static readonly string[] WordsOfScale =
@@ -33,6 +35,7 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
 
     private Value Yes => new(true, call.At);
 
+    /// <summary>Applies the call to the app model and returns its result, or null if the method is not recognized.</summary>
     public Value? Answer() =>
         call.Name switch
         {
@@ -67,26 +70,30 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
 
     private bool Starts(string start) => call.Name.StartsWith(start, StringComparison.Ordinal);
 
-    private Value Endpoint(AppResource of) =>
-        (
-            (Instance)
-                Instance
-                    .Answering(asked =>
-                        (asked.Name == "Property" ? (asked[0].Data as StaticName)?.Last : asked.Name) switch
-                        {
-                            nameof(ToString) or "Url" => of.Given.Or("http://" + of.Host),
-                            "Host" or "IPV4Host" => of.Host,
-                            "Port" or "TargetPort" => of.Port.Or(AnyPort),
-                            "HostAndPort" => _program.Join(":", of.Host, of.Port.Or(AnyPort)),
-                            "Scheme" => "http",
-                            "Exists" => true,
-                            _ => null,
-                        }
-                    )
-                    .Data!
-        ).Fill(("Resource", new(of)));
+    private Value Endpoint(AppResource owner)
+    {
+        var endpoint = new Instance { Methods = GetEndpointProperty };
+        return endpoint.Fill(("Resource", new(owner)));
 
-    /// <summary>What is added to a stack or a workspace is a resource by itself; all else shares the fate of its parent.</summary>
+        Value? GetEndpointProperty(MethodCall access)
+        {
+            var property = access.Name == "Property" ? (access[0].Data as StaticName)?.Last : access.Name;
+            return property switch
+            {
+                nameof(ToString) or "Url" => owner.Given.Or("http://" + owner.Host),
+                "Host" or "IPV4Host" => owner.Host,
+                "Port" or "TargetPort" => owner.Port.Or(AnyPort),
+                "HostAndPort" => _program.Join(":", owner.Host, owner.Port.Or(AnyPort)),
+                "Scheme" => "http",
+                "Exists" => true,
+                _ => null,
+            };
+        }
+    }
+
+    /// <summary>
+    /// Adds a child resource. A child of a stack or workspace is an independent resource; any other child fails with its parent.
+    /// </summary>
     private Value AddChild() =>
         new(
             (resource.Kind == ResourceKind.Value || call.Name == "AddEFMigrations") && Integrations.Find(call.Name) is not null
@@ -112,7 +119,7 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
         return Self;
     }
 
-    /// <summary>What it is told of the others.</summary>
+    /// <summary>Applies a call that sets references, environment variables, arguments or start dependencies.</summary>
     private bool Connect()
     {
         switch (call.Name)
@@ -161,10 +168,9 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
                 );
                 break;
             case "WithArgs" or "WithEntrypoint":
-                resource.CommandLine.InsertRange(
-                    call.Name == "WithArgs" ? resource.CommandLine.Count : 0,
-                    new Collections(_program).ListOf(call[0].IsList ? call[0].Items : call.Values).Items
-                );
+                var insertIndex = call.Name == "WithArgs" ? resource.CommandLine.Count : 0;
+                var arguments = call[0].IsList ? call[0].Items : call.Values;
+                resource.CommandLine.InsertRange(insertIndex, new Collections(_program).ListOf(arguments).Items);
                 break;
             case "WaitFor" or "WaitForStart" or "WaitForCompletion":
                 var until = call.Name switch
@@ -198,7 +204,7 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
         return true;
     }
 
-    /// <summary>What runs, how often, and who may call it.</summary>
+    /// <summary>Applies a call that sets the image, replicas, endpoints, volumes or health checks.</summary>
     private bool Shape()
     {
         switch (call.Name)
@@ -216,20 +222,7 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
             or "PublishAsNodeServer"
             or "PublishAsPackageScript"
             or "PublishAsNpmScript":
-                resource.Integration =
-                    resource.Kind == ResourceKind.Project
-                        ? resource.Integration
-                        : resource.Integration with
-                        {
-                            Kind = ResourceKind.Container,
-                        };
-                resource.Image =
-                    call.Name == "WithImage" && resource.Integration.Type is null ? call[0, "image"] : resource.Image;
-                resource.Path ??=
-                    call.Name == "WithDockerfile"
-                        ? model.PathOf(_program.Join("/", call[0, "contextPath"], call[1, "dockerfilePath"].Or("Dockerfile")))
-                        : null;
-                _program.Call(call.Name == "PublishAsDockerFile" && model.IsPublished ? call.Callback : Value.Null, Self);
+                ApplyImageCall();
                 break;
             case "WithExternalHttpEndpoints":
                 resource.IsPublic = Yes;
@@ -271,7 +264,29 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
         return true;
     }
 
-    /// <summary>What is different between running and publishing.</summary>
+    private void ApplyImageCall()
+    {
+        if (resource.Kind != ResourceKind.Project)
+        {
+            resource.Integration = resource.Integration with { Kind = ResourceKind.Container };
+        }
+
+        if (call.Name == "WithImage" && resource.Integration.Type is null)
+        {
+            resource.Image = call[0, "image"];
+        }
+
+        if (call.Name == "WithDockerfile")
+        {
+            resource.Path ??= model.PathOf(
+                _program.Join("/", call[0, "contextPath"], call[1, "dockerfilePath"].Or("Dockerfile"))
+            );
+        }
+
+        _program.Call(call.Name == "PublishAsDockerFile" && model.IsPublished ? call.Callback : Value.Null, Self);
+    }
+
+    /// <summary>Applies a call whose effect differs between run mode and publish mode.</summary>
     private bool Publish()
     {
         switch (call.Name)
@@ -306,21 +321,7 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
                 _program.Call(call.Callback, new Value(resource.Infrastructure));
                 break;
             case "ConfigureComposeFile":
-                model.Defer(resource, () =>
-                    _program.Call(
-                        call.Callback,
-                        Instance.With(
-                            (
-                                "Services",
-                                new Instance(Collections.Dictionary).Fill(
-                                    model
-                                        .Resources.Where(r => r is { HasImage: true, Parent: null })
-                                        .Select(r => (r.Host, new Value(r.Part(Publisher.Compose.Callback))))
-                                )
-                            )
-                        )
-                    )
-                );
+                model.Defer(resource, () => _program.Call(call.Callback, CreateComposeFile()));
                 break;
             case "PublishAsAzureContainerAppJob" or "PublishAsScheduledAzureContainerAppJob":
                 resource.Role = call.Name.Contains("Scheduled", StringComparison.Ordinal)
@@ -353,7 +354,15 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
         return true;
     }
 
-    /// <summary>An endpoint stands for its resource.</summary>
+    private Value CreateComposeFile()
+    {
+        var services = model
+            .Resources.Where(r => r is { HasImage: true, Parent: null })
+            .Select(r => (r.Host, new Value(r.Part(Publisher.Compose.Callback))));
+        return Instance.With(("Services", new Instance(Collections.Dictionary).Fill(services)));
+    }
+
+    /// <summary>Runs an action for each resource that a value may refer to. An endpoint refers to its resource.</summary>
     private void ForEachResource(Value value, Action<AppResource> step) => _program.OnEach(value, one =>
         {
             if ((one.Data as AppResource ?? (one.Data as Instance)?["Resource"].Data) is AppResource other)
@@ -371,7 +380,10 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
             return Value.Null;
         });
 
-    /// <summary>A store is named by a connection string and a service by service discovery; a cluster of Orleans hands on its own references.</summary>
+    /// <summary>
+    /// Adds the environment variables of a reference: a connection string for a data store, or a service discovery entry for a
+    /// service. A reference to an Orleans cluster copies the cluster's own references.
+    /// </summary>
     private void Refer(AppResource other, string name, bool isEndpoint)
     {
         resource.References.Add(other);
@@ -385,10 +397,14 @@ internal sealed class ResourceCalls(AppModel model, AppResource resource, Method
                 isEndpoint
                 || other.Integration.IsService
                 || other is { IsProgram: true, Integration: { Type: null or "yarp" or "keycloak", Class: "" }, Own: null };
-            SetVariable(
-                isService ? $"services__{name}__http__0" : $"ConnectionStrings__{name}",
-                isService ? Endpoint(other) : new(other)
-            );
+            if (isService)
+            {
+                SetVariable($"services__{name}__http__0", Endpoint(other));
+            }
+            else
+            {
+                SetVariable($"ConnectionStrings__{name}", new(other));
+            }
         }
     }
 

@@ -11,7 +11,7 @@ using Variable = Spof.Manifests.EnvFiles.Variable;
 
 namespace Spof.Manifests.Aspire;
 
-/// <summary>A program of an app model as the container that it is deployed as.</summary>
+/// <summary>Maps a workload resource of an Aspire app model to the container that it is deployed as.</summary>
 internal sealed class ResourceContainer
 {
     private const string UnknownWord = "not-shown";
@@ -54,17 +54,8 @@ internal sealed class ResourceContainer
         {
             Name = _resource.Name,
             Image = Image,
-            ImageAt = Image is null ? null : _resource.ToEvidence(text: "image: " + Image),
-            Build = Image is not null
-                ? null
-                : new(
-                    RootedPath.Folder(_resource.Path ?? ""),
-                    _resource.Path ?? "",
-                    null,
-                    _resource is { Kind: ResourceKind.Project, Path: { } project } ? [project] : [],
-                    _resource.ToEvidence(),
-                    null
-                ),
+            ImageAt = CreateImageEvidence(),
+            Build = Image is null ? CreateBuild() : null,
             Environment =
             [
                 .. Settings,
@@ -82,7 +73,21 @@ internal sealed class ResourceContainer
             ],
         };
 
-    /// <summary>What is bound from the repository is no data that the program writes.</summary>
+    private Evidence? CreateImageEvidence() => Image is null ? null : _resource.ToEvidence(text: "image: " + Image);
+
+    private BuildDeclaration CreateBuild() =>
+        new(
+            RootedPath.Folder(_resource.Path ?? ""),
+            _resource.Path ?? "",
+            null,
+            _resource is { Kind: ResourceKind.Project, Path: { } project } ? [project] : [],
+            _resource.ToEvidence(),
+            null
+        );
+
+    /// <summary>
+    /// Creates the volumes. A bind mount of repository files is configuration, not data that the workload writes.
+    /// </summary>
     public ImmutableArray<VolumeDeclaration> VolumesAs(VolumeKind kind) =>
         [
             .. from mount in _resource.Mounts
@@ -119,14 +124,14 @@ internal sealed class ResourceContainer
             ],
         };
 
-    /// <summary>By the routes of the model, by a mounted configuration, or by the settings of its project.</summary>
+    /// <summary>Reads proxy routes from the app model, from mounted configuration files and from project settings.</summary>
     public IEnumerable<ProxyRoutes> RoutesOf(ContainerView view, IEnumerable<ContainerView> neighbours, ManifestReading reading)
     {
         var yarp = new YarpConfigParser();
-        var ofProject = _resource is { Kind: ResourceKind.Project, Path: { } project }
+        var projectRoutes = _resource is { Kind: ResourceKind.Project, Path: { } project }
             ? YarpProject.Read(RootedPath.Folder(project), yarp, view.Scope, view.WorkloadId, view.Variable, reading)
             : null;
-        var ofModel =
+        var modelRoutes =
             from route in _resource.Routes
             let data = Provisioning.ToData(route, _model.Program).Copy(scalar => scalar.Data is string ? TextOf(scalar) : scalar)
             let section = Value.MapOf(("Routes", Value.MapOf((_resource.Name, data))), ("Clusters", data))
@@ -138,54 +143,73 @@ internal sealed class ResourceContainer
             );
         List<ProxyRoutes> found =
         [
-            .. ofModel,
+            .. modelRoutes,
             .. new ContainerProxies(ManifestFormats.Proxies, reading.AddInput).Read(view, neighbours),
-            .. new[] { ofProject }.OfType<ProxyRoutes>(),
+            .. new[] { projectRoutes }.OfType<ProxyRoutes>(),
         ];
         var lacksFile = _resource.Mounts.Exists(mount =>
             mount.IsBind && ProxyConfigurationPath.IsAt(mount.Target.Text ?? "") && !FilesAt(mount.Source).Any()
         );
-        return found.Count > 0 || (lacksFile ? "the proxy" : ContainerProxies.ProxyIn(view)) is not { } proxy
-            ? found
-            :
-            [
-                ProxyRoutes.None with
-                {
-                    Unknowns =
-                    [
-                        new(
-                            $"routes of {view.WorkloadId}",
-                            $"the configuration of {proxy} is not in the scanned files",
-                            _resource.At
-                        )
-                        {
-                            LeadsFrom = view.WorkloadId,
-                        },
-                    ],
-                },
-            ];
+        if (found.Count > 0)
+        {
+            return found;
+        }
+
+        var proxy = lacksFile ? "the proxy" : ContainerProxies.ProxyIn(view);
+        if (proxy is null)
+        {
+            return found;
+        }
+
+        return
+        [
+            ProxyRoutes.None with
+            {
+                Unknowns =
+                [
+                    new($"routes of {view.WorkloadId}", $"the configuration of {proxy} is not in the scanned files", _resource.At)
+                    {
+                        LeadsFrom = view.WorkloadId,
+                    },
+                ],
+            },
+        ];
     }
 
-    /// <summary>A text of which the host is known is known well enough.</summary>
+    /// <summary>Creates the setting for a variable. A partly unknown value is kept if it contains a known host.</summary>
     private static Setting SettingOf(Variable variable)
     {
         var setting = SettingFactory.Create(variable.Name, variable.Text, [], isPartial: !variable.IsKnown);
-        setting =
+        if (
             variable.UnknownReason is { } reason
             && setting.Endpoints.All(e => e.Host.Contains(UnknownWord, StringComparison.Ordinal))
-                ? SettingFactory.Missing(variable.Name, reason, [])
-                : setting;
-        return setting with { Evidence = [variable.At with { Text = $"{variable.Name} = {setting.Display}" }] };
+        )
+        {
+            setting = SettingFactory.Missing(variable.Name, reason, []);
+        }
+
+        return setting with
+        {
+            Evidence = [variable.At with { Text = $"{variable.Name} = {setting.Display}" }],
+        };
     }
 
-    private IEnumerable<string> FilesAt(Value source) =>
-        _model.PathOf(source) is not { } path ? []
-        : Files.Contains(path) ? [path]
-        : Files.In(path);
+    private IEnumerable<string> FilesAt(Value source)
+    {
+        if (_model.PathOf(source) is not { } path)
+        {
+            return [];
+        }
+
+        return Files.Contains(path) ? [path] : Files.In(path);
+    }
 
     private string Shown(string? text) => Redaction.Text(_model.Evaluation.Symbols.Shown(text));
 
-    /// <summary>A variable that is either absent or one text is taken to be set: the code shows whether it is needed.</summary>
+    /// <summary>
+    /// Converts a value to text, with a placeholder for each unknown part. A value that is either absent or one known string is
+    /// assumed to be set, because the application code determines whether it is required.
+    /// </summary>
     private Value TextOf(Value value)
     {
         var text = _model.Program.TextOf(
@@ -200,7 +224,7 @@ internal sealed class ResourceContainer
         };
     }
 
-    /// <summary>Two resources of one name are one component.</summary>
+    /// <summary>Treats two alternative resources with the same host name as one component.</summary>
     private static Value SameResource(Value value) =>
         value.Data is OneOf { One.Data: AppResource one, Other.Data: AppResource other } && one.Host == other.Host
             ? new(one)

@@ -7,12 +7,14 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds;
 
-/// <summary>An <c>azure.yaml</c> of the Azure Developer CLI. It says which project goes into which resource, and may declare these.</summary>
+/// <summary>
+/// Reads an <c>azure.yaml</c> file of the Azure Developer CLI, which maps projects to resources and can declare those resources.
+/// </summary>
 internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestReading reading)
 {
     private readonly YamlNode? _root = file.Yaml.Documents.FirstOrDefault();
 
-    /// <summary>The folder of its templates; null where that lies outside of the tree.</summary>
+    /// <summary>Gets the folder of the infrastructure templates, or null if it is outside the scanned tree.</summary>
     public string? Infrastructure => RootedPath.Resolve(file.Folder, _root?.Find("infra", "path")?.Text ?? "infra");
 
     private IReadOnlyList<YamlEntry> Services => _root?["services"]?.Entries ?? [];
@@ -25,24 +27,31 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
             .Where(found => TextLines.HasKey(found.Text, "services"))
             .Select(found => new AzureDeveloperProject(found, reading));
 
-    /// <summary>The least replicas in the template that <c>azd infra generate</c> writes for a resource of an app host; null where there is none.</summary>
-    public static Value ReplicasInTemplate(string folder, string resource, Evaluation evaluation) =>
-        evaluation.Open(RootedPath.Join(folder, $"infra/{resource}.tmpl.yaml")) is { } template
-        && MinReplicas().Match(template.Text) is { Success: true } found
-            ? (
-                long.TryParse(found.Groups[1].Value, out var least)
-                    ? least
-                    : evaluation.Symbols.Unknown(template.Path, "its template computes the number of replicas")
-            ) with
-            {
-                At = new(template.Path, template.Text.AsSpan(0, found.Index).Count('\n') + 1),
-            }
-            : Value.Null;
+    /// <summary>
+    /// Reads <c>minReplicas</c> from the template that <c>azd infra generate</c> writes for an AppHost resource. Returns
+    /// <see cref="Value.Null"/> if there is no such template or setting.
+    /// </summary>
+    public static Value ReplicasInTemplate(string folder, string resource, Evaluation evaluation)
+    {
+        if (
+            evaluation.Open(RootedPath.Join(folder, $"infra/{resource}.tmpl.yaml")) is not { } template
+            || MinReplicas().Match(template.Text) is not { Success: true } match
+        )
+        {
+            return Value.Null;
+        }
+
+        Value replicas = long.TryParse(match.Groups[1].Value, out var count)
+            ? count
+            : evaluation.Symbols.Unknown(template.Path, "its template computes the number of replicas");
+        var line = template.Text.AsSpan(0, match.Index).Count('\n') + 1;
+        return replicas with { At = new(template.Path, line) };
+    }
 
     public bool Deploys(string project) =>
         Services.Any(service => ProjectOf(service) is { } own && (own == project || own == RootedPath.Folder(project)));
 
-    /// <summary>Gives each service's code to the workload that runs it. A service without one is a gap.</summary>
+    /// <summary>Links each service's project to the workload that runs it. Reports a gap for a service without one.</summary>
     public void Join()
     {
         reading.AddInput(file.Path, "azure developer cli");
@@ -50,38 +59,7 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
         DeclareResources();
         foreach (var service in Services.Where(s => !IsAppHost(s)))
         {
-            var (project, isFound) = (ProjectOf(service), false);
-            var build = project is null
-                ? null
-                : new BuildDeclaration(
-                    RootedPath.Folder(project),
-                    "",
-                    null,
-                    [project],
-                    new(EvidenceLayer.Manifest, service.Value["project"]!.At, $"the code of '{service.Key}'"),
-                    null
-                );
-            foreach (var (index, target) in reading.Targets.Index().ToList())
-            {
-                var meant = target.Workloads.Where(workload => Runs(service, workload, target)).ToHashSet();
-                isFound |= meant.Count > 0;
-                reading.Targets[index] = target with
-                {
-                    Workloads =
-                    [
-                        .. target.Workloads.Select(w =>
-                            meant.Contains(w) && w.Containers is [var first, ..]
-                                ? w with
-                                {
-                                    Containers = w.Containers.SetItem(0, first with { Build = build ?? first.Build }),
-                                }
-                                : w
-                        ),
-                    ],
-                };
-            }
-
-            if (!isFound && service.Value["host"]?.Text != "staticwebapp")
+            if (!TryLinkService(service) && service.Value["host"]?.Text != "staticwebapp")
             {
                 reading.AddGap(
                     new(
@@ -99,18 +77,54 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
     [GeneratedRegex(@"^ *minReplicas: *(\S*)", RegexOptions.Multiline)]
     private static partial Regex MinReplicas();
 
+    private static WorkloadDeclaration WithBuild(WorkloadDeclaration workload, BuildDeclaration? build) =>
+        workload.Containers is [var first, ..]
+            ? workload with
+            {
+                Containers = workload.Containers.SetItem(0, first with { Build = build ?? first.Build }),
+            }
+            : workload;
+
+    /// <summary>Sets the service's project as the build of each workload that runs it. Returns false if there is none.</summary>
+    private bool TryLinkService(YamlEntry service)
+    {
+        var project = ProjectOf(service);
+        var build = project is null
+            ? null
+            : new BuildDeclaration(
+                RootedPath.Folder(project),
+                "",
+                null,
+                [project],
+                new(EvidenceLayer.Manifest, service.Value["project"]!.At, $"the code of '{service.Key}'"),
+                null
+            );
+        var isFound = false;
+        foreach (var (index, target) in reading.Targets.Index().ToList())
+        {
+            var hosts = target.Workloads.Where(workload => Runs(service, workload, target)).ToHashSet();
+            isFound |= hosts.Count > 0;
+            reading.Targets[index] = target with
+            {
+                Workloads = [.. target.Workloads.Select(w => hosts.Contains(w) ? WithBuild(w, build) : w)],
+            };
+        }
+
+        return isFound;
+    }
+
     private bool IsAppHost(YamlEntry service) =>
         reading.Targets.Exists(t =>
             t.Kind == TargetKind.Aspire
             && (ProjectOf(service) == t.RenderedFrom[0] || ProjectOf(service) == RootedPath.Folder(t.RenderedFrom[0]))
         );
 
-    /// <summary>Templates in the folder for them, and an app host, are deployed in place of <c>resources:</c>.</summary>
+    /// <summary>Declares the <c>resources:</c> section, unless infrastructure templates or an AppHost override it.</summary>
     private void DeclareResources()
     {
         var module = RootedPath.Join(Infrastructure ?? "", _root?.Find("infra", "module")?.Text ?? "main") + ".";
         if (
-            _root?["resources"] is not { } written
+            _root?["resources"] is not { } resourcesNode
             || Infrastructure is null
             || Services.Any(IsAppHost)
             || reading.Files.In(Infrastructure).Any(path => path.StartsWith(module, StringComparison.Ordinal))
@@ -128,14 +142,11 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
             RenderedFrom = [file.Path],
         };
         evaluation.Try(null, () =>
-            target = new CloudTarget(
-                new AzureDeveloperResources(
-                    evaluation.Budget.Walk(YamlConversion.Plain.ToValue(written)).Entries,
-                    evaluation
-                ).Declare(),
-                evaluation
-            ).Declare(target)
-        );
+        {
+            var entries = evaluation.Budget.Walk(YamlConversion.Plain.ToValue(resourcesNode)).Entries;
+            var resources = new AzureDeveloperResources(entries, evaluation).Declare();
+            target = new CloudTarget(resources, evaluation).Declare(target);
+        });
         reading.AddGaps(evaluation.Gaps);
         if (!target.Workloads.IsEmpty)
         {
@@ -143,26 +154,37 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestR
         }
     }
 
-    /// <summary>Its project file; of a service in another language its folder.</summary>
-    private string? ProjectOf(YamlEntry service) =>
-        RootedPath.Resolve(file.Folder, service.Value["project"]?.Text ?? "/") is var path
-            ? AppHost.ProjectAt(path, reading.Files) ?? path
-            : null;
+    /// <summary>Returns the project file of a service, or its folder if the service is not a .NET project.</summary>
+    private string? ProjectOf(YamlEntry service)
+    {
+        var path = RootedPath.Resolve(file.Folder, service.Value["project"]?.Text ?? "/");
+        return AppHost.ProjectAt(path, reading.Files) ?? path;
+    }
 
-    private bool Runs(YamlEntry service, WorkloadDeclaration workload, TargetDeclaration target) =>
-        target
+    private bool Runs(YamlEntry service, WorkloadDeclaration workload, TargetDeclaration target)
+    {
+        var isInThisProject = target
             .RenderedFrom.Append(workload.At.At.Path)
             .SelectMany(RootedPath.FoldersAround)
-            .Any(folder => folder == file.Folder || folder == Infrastructure)
-        && (
-            service.Value["host"]?.Text == "aks"
-                ? target.Kind == TargetKind.Kubernetes
-                    && workload.Name == (service.Value.Find("k8s", "deployment", "name")?.Text ?? service.Key)
-                : workload is { Cloud: { } cloud, Containers.IsEmpty: false }
-                    && (
-                        cloud.AzdService is { } tag
-                            ? tag == service.Key
-                            : workload.Name == (service.Value["resourceName"]?.Text ?? service.Key)
-                    )
-        );
+            .Any(folder => folder == file.Folder || folder == Infrastructure);
+        if (!isInThisProject)
+        {
+            return false;
+        }
+
+        if (service.Value["host"]?.Text == "aks")
+        {
+            return target.Kind == TargetKind.Kubernetes
+                && workload.Name == (service.Value.Find("k8s", "deployment", "name")?.Text ?? service.Key);
+        }
+
+        if (workload is not { Cloud: { } cloud, Containers.IsEmpty: false })
+        {
+            return false;
+        }
+
+        return cloud.AzdService is { } serviceTag
+            ? serviceTag == service.Key
+            : workload.Name == (service.Value["resourceName"]?.Text ?? service.Key);
+    }
 }

@@ -3,13 +3,19 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds;
 
-/// <summary>What the Azure Developer CLI makes of the <c>resources:</c> of an <c>azure.yaml</c>. By its source of August 2026.</summary>
+/// <summary>
+/// Maps the <c>resources:</c> section of an <c>azure.yaml</c> file to the Azure resources that the Azure Developer CLI
+/// provisions. Based on its source of August 2026.
+/// </summary>
 internal sealed class AzureDeveloperResources(ValueMap resources, Evaluation evaluation)
 {
     private const string ContainerApp = "host.containerapp";
     private const string AppService = "host.appservice";
 
-    /// <summary>For each type what it becomes, with the properties that the template fixes, and the variables that its users get, with <c>*</c> for its name.</summary>
+    /// <summary>
+    /// The ARM type, the properties that azd's template sets, and the environment variables that consumers receive, for each azd
+    /// resource type. <c>*</c> is a placeholder for the resource name.
+    /// </summary>
     private static readonly Dictionary<string, (string Type, string Properties, string Variables)> Rows = new()
     {
         [ContainerApp] = ("App/containerApps", "", "_BASE_URL=https://*.env.azurecontainerapps.io"),
@@ -78,12 +84,12 @@ internal sealed class AzureDeveloperResources(ValueMap resources, Evaluation eva
     private static IEnumerable<string[]> Pairs(string text) =>
         text.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(pair => pair.Split('='));
 
-    /// <summary>Stores of one type share a server or account, which is called after the first.</summary>
+    /// <summary>Returns the Azure name of a resource. Data stores of one type share a server named after the first.</summary>
     private string NameOf(string key) => IsHost(resources[key]) ? key : _firstOfType[TypeOf(resources[key])];
 
     private SourcePosition PlaceOf(string key) => resources[key].KeyAt ?? evaluation.Start;
 
-    /// <summary>The environment or plan that all hosts of a type share.</summary>
+    /// <summary>Creates the environment or plan that all hosts of a type share, or nothing if there is no such host.</summary>
     private IEnumerable<CloudResource> Around(string host, string type, Value properties) =>
         _firstOfType.TryGetValue(host, out var first)
             ? [new(host, "azd:" + host, "Microsoft." + type, host, PlaceOf(first), properties)]
@@ -116,9 +122,10 @@ internal sealed class AzureDeveloperResources(ValueMap resources, Evaluation eva
         return new("azd:" + name, "azd:" + name, "Microsoft." + row.Type, name, PlaceOf(name), properties);
     }
 
-    private Value VariablesOf(Value host) =>
-        Value.ListOf([
-            .. from use in host["uses"].Items
+    private Value VariablesOf(Value host)
+    {
+        var fromDependencies =
+            from use in host["uses"].Items
             let key = use.Text ?? ""
             where resources.ContainsKey(key) && IsMade(resources[key])
             from pair in Pairs(Rows[TypeOf(resources[key])].Variables)
@@ -126,17 +133,16 @@ internal sealed class AzureDeveloperResources(ValueMap resources, Evaluation eva
             select Value.MapOf(
                 ("name", prefix + pair[0]),
                 ("value", new(pair[1].Replace("*", NameOf(key), StringComparison.Ordinal)) { At = use.At })
-            ),
-            .. from variable in host["env"].Items
-            let isWritten = variable["value"].Text?.Contains("${", StringComparison.Ordinal) == false
-            select Value.MapOf(
-                ("name", variable["name"]),
-                (
-                    "value",
-                    isWritten
-                        ? variable["value"]
-                        : evaluation.Symbols.Unknown("azd environment", "its value is not in the scanned files")
-                )
-            ),
-        ]);
+            );
+        return Value.ListOf([.. fromDependencies, .. host["env"].Items.Select(CreateDeclaredVariable)]);
+    }
+
+    private Value CreateDeclaredVariable(Value variable)
+    {
+        var isLiteral = variable["value"].Text?.Contains("${", StringComparison.Ordinal) == false;
+        var value = isLiteral
+            ? variable["value"]
+            : evaluation.Symbols.Unknown("azd environment", "its value is not in the scanned files");
+        return Value.MapOf(("name", variable["name"]), ("value", value));
+    }
 }

@@ -6,17 +6,19 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds;
 
-/// <summary>What runs in a resource, and its settings, with secrets followed and references turned into the hosts of components.</summary>
+/// <summary>
+/// Creates the containers and settings of cloud resources. Resolves secrets and replaces resource references with host names.
+/// </summary>
 /// <param name="index">The resources of the target.</param>
-/// <param name="hosts">The host that stands for each component, and for each member of one that has an address of its own.</param>
-/// <param name="evaluation">Of the target.</param>
+/// <param name="hosts">The synthetic host name of each component, and of each cluster member with its own address.</param>
+/// <param name="evaluation">The evaluation of the target.</param>
 internal sealed partial class CloudContainers(
     ResourceIndex index,
     IReadOnlyDictionary<KnownResource, string> hosts,
     Evaluation evaluation
 )
 {
-    /// <summary>What the host of a component ends with for the pods of a cluster.</summary>
+    /// <summary>The suffix of the host name by which Kubernetes pods address a cloud component.</summary>
     public const string ClusterSuffix = ".cloud.svc";
 
     private const string Secret = "secret";
@@ -27,22 +29,34 @@ internal sealed partial class CloudContainers(
     private readonly Symbols _symbols = evaluation.Symbols;
     private readonly HashSet<string> _declared = [.. hosts.Values];
 
-    /// <summary>Of a program whose containers are not known, one without an image.</summary>
+    /// <summary>Creates a resource's containers. A workload whose containers are unknown gets one without an image.</summary>
     public ImmutableArray<ContainerDeclaration> ContainersOf(KnownResource owner) =>
         owner["containers"].IsNull
             ? []
             : [.. owner.ListOf("containers").DefaultIfEmpty(Value.Null).Select(container => Declare(owner, container))];
 
-    /// <summary>A scalar for an object of Kubernetes. One that names a component is known well enough.</summary>
-    public Value ForCluster(Value scalar) =>
-        !Symbols.HasMark(scalar.Text) ? scalar
-        : WithHosts(scalar.String, null, ClusterSuffix) is var text && text.Contains(ClusterSuffix, StringComparison.Ordinal)
+    /// <summary>
+    /// Resolves the resource references in a scalar of a Kubernetes object. A value that names a component is treated as known.
+    /// </summary>
+    public Value ForCluster(Value scalar)
+    {
+        if (!Symbols.HasMark(scalar.Text))
+        {
+            return scalar;
+        }
+
+        var text = WithHosts(scalar.String, null, ClusterSuffix);
+        return text.Contains(ClusterSuffix, StringComparison.Ordinal)
             ? scalar with
             {
                 Data = text,
                 Unknown = null,
             }
-        : scalar with { Data = text.Replace(UnknownWord, Doubt.StandIn, StringComparison.Ordinal) };
+            : scalar with
+            {
+                Data = text.Replace(UnknownWord, Doubt.StandIn, StringComparison.Ordinal),
+            };
+    }
 
     [GeneratedRegex(@"\{\{resolve:[\w-]+:([^}]*)\}\}")]
     private static partial Regex DynamicReference();
@@ -56,219 +70,254 @@ internal sealed partial class CloudContainers(
     [GeneratedRegex(@"(://[^/\s;,]*)/[^\s;,?]+")]
     private static partial Regex UrlPath();
 
+    private static Evidence CreateEvidence(KnownResource owner, Value value, string text) =>
+        new(EvidenceLayer.Manifest, value.At ?? owner.Resource.At, text);
+
     private ContainerDeclaration Declare(KnownResource owner, Value container)
     {
-        var (image, probe, variables) = (
-            owner.Member(container, "image"),
-            owner.Member(container, "liveness"),
-            owner.All(owner.Member(container, "env"))
-        );
-        var shown = ImageReference.WithoutUser(_symbols.Shown(image.Text).TrimStart('/'));
-        var stored = variables
-            .Items.Select(v => owner.Member(v, "value"))
-            .Where(v => !SecretName().IsMatch(v.Text ?? ""))
-            .SelectMany(v => index.Addressed(v, owner).Concat(index.Named("Key Vault", v.Text ?? "")))
-            .Distinct()
-            .SelectMany(store => store.ListOf("settings"));
-        Setting[] open =
-            variables.Unknown is { } doubt && variables.Items.TrueForAll(v => v.IsOpaque)
-                ? [SettingFactory.Missing("its addresses", doubt.Reason, [At(variables, owner.Label)])]
-                : [];
+        var image = owner.Member(container, "image");
+        var probe = owner.Member(container, "liveness");
+        var variables = owner.All(owner.Member(container, "env"));
+        var imageName = ImageReference.WithoutUser(_symbols.Shown(image.Text).TrimStart('/'));
+        var name = _symbols.Shown(owner.Member(container, "name").Text);
+        var displayName = name.Length > 0 ? name : owner.Label;
+        var imageEvidence = imageName == "" ? null : CreateEvidence(owner, image, "image: " + imageName);
         return new()
         {
-            Name = _symbols.Shown(owner.Member(container, "name").Text) is { Length: > 0 } name ? name : owner.Label,
-            Image = shown == "" ? null : shown,
-            ImageAt = shown == "" ? null : At(image, "image: " + shown),
+            Name = displayName,
+            Image = imageName == "" ? null : imageName,
+            ImageAt = imageEvidence,
             Build = BuildOf(owner, container),
-            Environment =
-            [
-                .. stored.SelectMany(v => SettingsOf(owner, v)).Select(s => s with { IsFromList = true }),
-                .. variables.Items.SelectMany(v => SettingsOf(owner, v)),
-                .. open,
-            ],
-            Probes =
-                probe is { Unknown: null, Text: { } path }
-                && Spof.Text.Redaction.Path(_symbols.Shown(path).Split('?')[0]) is var page
-                    ? [new(IsLiveness: true, page, At(probe, "health check " + page))]
-                    : [],
+            Environment = CreateEnvironment(owner, variables),
+            Probes = CreateProbes(owner, probe),
         };
-
-        Evidence At(Value value, string text) => new(EvidenceLayer.Manifest, value.At ?? owner.Resource.At, text);
     }
 
-    /// <summary>The project by the handler or the folder of a function.</summary>
+    /// <summary>Creates the settings from a container's variables and from the configuration stores that they refer to.</summary>
+    private ImmutableArray<Setting> CreateEnvironment(KnownResource owner, Value variables)
+    {
+        var storedVariables = variables
+            .Items.Select(variable => owner.Member(variable, "value"))
+            .Where(value => !SecretName().IsMatch(value.Text ?? ""))
+            .SelectMany(value => index.Addressed(value, owner).Concat(index.Named("Key Vault", value.Text ?? "")))
+            .Distinct()
+            .SelectMany(store => store.ListOf("settings"));
+        Setting[] unknownSettings =
+            variables.Unknown is { } unknown && variables.Items.TrueForAll(variable => variable.IsOpaque)
+                ? [SettingFactory.Missing("its addresses", unknown.Reason, [CreateEvidence(owner, variables, owner.Label)])]
+                : [];
+        return
+        [
+            .. storedVariables.SelectMany(variable => SettingsOf(owner, variable)).Select(s => s with { IsFromList = true }),
+            .. variables.Items.SelectMany(variable => SettingsOf(owner, variable)),
+            .. unknownSettings,
+        ];
+    }
+
+    private ImmutableArray<ProbeDeclaration> CreateProbes(KnownResource owner, Value probe)
+    {
+        if (probe is not { Unknown: null, Text: { } url })
+        {
+            return [];
+        }
+
+        var path = Spof.Text.Redaction.Path(_symbols.Shown(url).Split('?')[0]);
+        return [new(IsLiveness: true, path, CreateEvidence(owner, probe, "health check " + path))];
+    }
+
+    /// <summary>Identifies the project of a serverless function by its handler or code folder, or returns null.</summary>
     private BuildDeclaration? BuildOf(KnownResource owner, Value container)
     {
         var (code, handler) = (owner.Member(container, "code"), owner.Member(container, "handler"));
         var at = code.At ?? handler.At ?? owner.Resource.At;
-        var path = code is { Unknown: null, Text: { } written } ? RootedPath.Resolve(RootedPath.Folder(at.Path), written) : null;
+        var path = code is { Unknown: null, Text: { } relativePath }
+            ? RootedPath.Resolve(RootedPath.Folder(at.Path), relativePath)
+            : null;
         var assembly = handler.Unknown is null && !Symbols.HasMark(handler.Text) ? handler.Text?.Split("::")[0] : null;
-        string[] projects = path is null
-            ? []
-            :
-            [
-                path,
-                .. evaluation
-                    .Files.In(path)
-                    .Where(file => file.EndsWith(".csproj", StringComparison.Ordinal) && RootedPath.Folder(file) == path),
-            ];
-        return (path ?? assembly) is null
-            ? null
-            : new(
-                path ?? "",
-                RootedPath.Join(path ?? RootedPath.Folder(at.Path), "Dockerfile"),
-                assembly,
-                [.. projects],
-                new(EvidenceLayer.Manifest, at, $"the code of '{owner.Label}'"),
-                null
-            );
+        if (path is null && assembly is null)
+        {
+            return null;
+        }
+
+        string[] projects = path is null ? [] : [path, .. FindProjectFiles(path)];
+        return new(
+            path ?? "",
+            RootedPath.Join(path ?? RootedPath.Folder(at.Path), "Dockerfile"),
+            assembly,
+            [.. projects],
+            new(EvidenceLayer.Manifest, at, $"the code of '{owner.Label}'"),
+            null
+        );
     }
 
-    /// <summary>One setting; of a text that refers to several components without being a list of them, such as a script, one for each.</summary>
+    private IEnumerable<string> FindProjectFiles(string folder) =>
+        evaluation
+            .Files.In(folder)
+            .Where(file => file.EndsWith(".csproj", StringComparison.Ordinal) && RootedPath.Folder(file) == folder);
+
+    /// <summary>Creates the settings for one environment variable, with its secrets resolved and its evidence attached.</summary>
     private IEnumerable<Setting> SettingsOf(KnownResource owner, Value variable)
     {
-        var (key, stored) = (_symbols.Shown(owner.Member(variable, "name").Text), owner.Member(variable, Secret));
-        var written = stored.Or(owner.Member(variable, "value"));
-        var value = WithSecrets(
-            written,
-            owner,
-            isName: !stored.IsNull
-                || (key.Contains(Secret, StringComparison.OrdinalIgnoreCase) && index.Named(Secret, written.Text ?? "").Any()),
-            MostSecretsInRow
-        );
+        var key = _symbols.Shown(owner.Member(variable, "name").Text);
+        var secretReference = owner.Member(variable, Secret);
+        var declaredValue = secretReference.Or(owner.Member(variable, "value"));
+        var isSecretName =
+            !secretReference.IsNull
+            || (key.Contains(Secret, StringComparison.OrdinalIgnoreCase) && index.Named(Secret, declaredValue.Text ?? "").Any());
+        var value = WithSecrets(declaredValue, owner, isSecretName, MostSecretsInRow);
         if (key == "" || value.Data is null)
         {
             return [];
         }
 
-        var meant = index
-            .Addressed(value, owner)
-            .Concat(StoresNamed(value.Text ?? ""))
-            .Select(resource => ComponentOf(resource, value.Text))
-            .OfType<KnownResource>()
-            .Distinct()
-            .ToList();
-        var text = value.Text ?? "";
-        evaluation.Budget.Spend(StepsOfLink * meant.Count);
-        var isSecure = evaluation.Secrets.HoldsSecretSetting(text);
-        var address = isSecure ? UrlPath().Replace(WithHosts(text, owner), "$1/" + UnknownWord) : WithHosts(text, owner);
-        var setting = SettingFactory.Create(
-            key,
-            address,
-            [],
-            isSecret: value.Text != written.Text,
-            isPartial: isSecure || Symbols.HasMark(text)
-        );
-        var isOpen = Symbols.HasMark(text) && setting.Endpoints.All(e => e.Host.Contains(UnknownWord, StringComparison.Ordinal));
-        var settings =
-            meant.Count > 0
-            && !setting.Endpoints.Any(e => _declared.Contains(e.Host))
-            && (isOpen || setting.Endpoints.IsEmpty || text.Contains('\n'))
-                ? meant.Select(component => new Setting
-                {
-                    Key = key,
-                    Endpoints = [new(hosts[component])],
-                    Display = hosts[component],
-                })
-                : [isOpen ? SettingFactory.Missing(key, _symbols.In(text).First().Reason, []) : setting];
-        SourcePosition[] places =
+        var settings = ParseSettings(owner, key, value, isSecret: value.Text != declaredValue.Text);
+        SourcePosition[] positions =
         [
-            .. new[] { written.At ?? variable.At ?? owner.Resource.At, value.At }.OfType<SourcePosition>().Distinct(),
+            .. new[] { declaredValue.At ?? variable.At ?? owner.Resource.At, value.At }.OfType<SourcePosition>().Distinct(),
         ];
         return settings.Select(s =>
             s with
             {
-                Evidence = [.. places.Select(at => new Evidence(EvidenceLayer.Manifest, at, $"{key} = {s.Display}"))],
+                Evidence = [.. positions.Select(at => new Evidence(EvidenceLayer.Manifest, at, $"{key} = {s.Display}"))],
             }
         );
     }
 
-    /// <summary>Clients of these are told a name, and no address.</summary>
+    /// <summary>
+    /// Parses a value into one setting. Text that refers to components but is not a list of addresses, such as a script, yields
+    /// one setting per component.
+    /// </summary>
+    private IEnumerable<Setting> ParseSettings(KnownResource owner, string key, Value value, bool isSecret)
+    {
+        var text = value.Text ?? "";
+        var referencedComponents = index
+            .Addressed(value, owner)
+            .Concat(StoresNamed(text))
+            .Select(resource => ComponentOf(resource, value.Text))
+            .OfType<KnownResource>()
+            .Distinct()
+            .ToList();
+        evaluation.Budget.Spend(StepsOfLink * referencedComponents.Count);
+
+        var isSensitive = evaluation.Secrets.HoldsSecretSetting(text);
+        var address = WithHosts(text, owner);
+        if (isSensitive)
+        {
+            address = UrlPath().Replace(address, "$1/" + UnknownWord);
+        }
+
+        var setting = SettingFactory.Create(
+            key,
+            address,
+            [],
+            isSecret: isSecret,
+            isPartial: isSensitive || Symbols.HasMark(text)
+        );
+        var isUnresolved =
+            Symbols.HasMark(text) && setting.Endpoints.All(e => e.Host.Contains(UnknownWord, StringComparison.Ordinal));
+        if (
+            referencedComponents.Count > 0
+            && !setting.Endpoints.Any(e => _declared.Contains(e.Host))
+            && (isUnresolved || setting.Endpoints.IsEmpty || text.Contains('\n'))
+        )
+        {
+            return referencedComponents.Select(component => new Setting
+            {
+                Key = key,
+                Endpoints = [new(hosts[component])],
+                Display = hosts[component],
+            });
+        }
+
+        return [isUnresolved ? SettingFactory.Missing(key, _symbols.In(text).First().Reason, []) : setting];
+    }
+
+    /// <summary>Finds resources of the services whose clients are configured with a name instead of an address.</summary>
     private IEnumerable<KnownResource> StoresNamed(string name) =>
         new[] { "DynamoDB", "S3", "SQS", "Storage account", "Key Vault", "Cloud Storage", "Pub/Sub" }.SelectMany(service =>
             index.Named(service, name)
         );
 
-    /// <summary>Of several behind one address, as the databases of a server are, that which the text names; else the weakest.</summary>
-    private KnownResource? ComponentOf(KnownResource? resource, string? text) =>
-        resource
-            ?.Components()
-            .Where(hosts.ContainsKey)
-            .MaxBy(c =>
-                (
-                    (evaluation.Secrets.Reveal(text) ?? "")
-                        .Split(';', '=')
-                        .Contains(evaluation.Secrets.Reveal(c["name"].Text), StringComparer.OrdinalIgnoreCase),
-                    c["spread"].Data is not true
-                )
-            );
+    /// <summary>
+    /// Selects one of the components that share an address, such as the databases of a server. Prefers the one that the text
+    /// names, then the least redundant one.
+    /// </summary>
+    private KnownResource? ComponentOf(KnownResource? resource, string? text)
+    {
+        return resource?.Components().Where(hosts.ContainsKey).MaxBy(c => (IsNamedInText(c), c["spread"].Data is not true));
 
+        bool IsNamedInText(KnownResource component) =>
+            (evaluation.Secrets.Reveal(text) ?? "")
+                .Split(';', '=')
+                .Contains(evaluation.Secrets.Reveal(component["name"].Text), StringComparer.OrdinalIgnoreCase);
+    }
+
+    /// <summary>Replaces resource references with synthetic host names, and removes ports that are unknown.</summary>
     private string WithHosts(string text, KnownResource? owner, string suffix = "")
     {
         var withoutPorts = Port()
             .Replace(text, port =>
                 _symbols.In(port.Value).First().Label.EndsWith("port", StringComparison.OrdinalIgnoreCase) ? "" : port.Value
             );
-        return ResourceIndex
-            .HostLike()
-            .Replace(withoutPorts, word =>
-                (word.Value.Contains('.') || Symbols.HasMark(word.Value))
-                && (index.WithHost(word.Value) ?? index.WithKey(_symbols.Only(word.Value)?.Resource, owner)) is { } named
-                && ComponentOf(named, text) is { } component
-                    ? hosts.GetValueOrDefault(named, hosts[component]) + suffix
-                    : _symbols.Replace(word.Value, _ => UnknownWord)
-            );
+        return ResourceIndex.HostLike().Replace(withoutPorts, match => ResolveHost(match.Value));
+
+        string ResolveHost(string candidate)
+        {
+            if (
+                (candidate.Contains('.') || Symbols.HasMark(candidate))
+                && (index.WithHost(candidate) ?? index.WithKey(_symbols.Only(candidate)?.Resource, owner)) is { } resource
+                && ComponentOf(resource, text) is { } component
+            )
+            {
+                return hosts.GetValueOrDefault(resource, hosts[component]) + suffix;
+            }
+
+            return _symbols.Replace(candidate, _ => UnknownWord);
+        }
     }
 
-    /// <summary>The value of the secret that a text names; of one in JSON, that of the key which the text names too.</summary>
-    private Value WithSecrets(Value value, KnownResource owner, bool isName, int left)
+    /// <summary>Replaces a secret reference with the secret's value, following at most the specified number of secrets.</summary>
+    private Value WithSecrets(Value value, KnownResource owner, bool isSecretName, int remainingDepth)
     {
-        if (value.Text is not { } text || left == 0)
+        if (value.Text is not { } text || remainingDepth == 0)
         {
             return value;
         }
 
-        var real = evaluation.Secrets.Reveal(text);
-        isName |=
-            real.StartsWith("@Microsoft.KeyVault", StringComparison.OrdinalIgnoreCase)
-            || real.StartsWith("{\"uri\"", StringComparison.Ordinal);
-        if (!isName && _symbols.Only(value) is null)
+        var plainText = evaluation.Secrets.Reveal(text);
+        isSecretName |=
+            plainText.StartsWith("@Microsoft.KeyVault", StringComparison.OrdinalIgnoreCase)
+            || plainText.StartsWith("{\"uri\"", StringComparison.Ordinal);
+        if (!isSecretName && _symbols.Only(value) is null)
         {
-            return value with
-            {
-                Data = DynamicReference()
-                    .Replace(text, name =>
-                        evaluation.Budget.Walk(WithSecrets(name.Groups[1].Value, owner, isName: true, left)).Text ?? ""
-                    ),
-            };
+            return value with { Data = DynamicReference().Replace(text, ResolveDynamicReference) };
         }
 
-        var name = SecretName().Match(real) is { Success: true } match ? match.Groups[1].Value : real.Split(':')[0];
+        var name = SecretName().Match(plainText) is { Success: true } match ? match.Groups[1].Value : plainText.Split(':')[0];
         var mentioned = index.MentionedIn(text, owner).ToList();
-        if (
-            mentioned
-                .Concat(index.Named(Secret, name))
-                .Concat(index.Named(Secret, name.Split('/')[0]))
-                .FirstOrDefault(r => r.Row.Service == Secret)
-                ?["value"]
-            is not { IsNull: false } content
-        )
+        var secret = mentioned
+            .Concat(index.Named(Secret, name))
+            .Concat(index.Named(Secret, name.Split('/')[0]))
+            .FirstOrDefault(r => r.Row.Service == Secret);
+        if (secret?["value"] is { IsNull: false } content)
         {
-            return !isName || mentioned.Exists(r => r.Kind == ComponentKind.Database)
-                ? value
-                : _symbols.Unknown(Secret, "it is a secret whose value is not in the scanned files");
+            return WithSecrets(SelectJsonField(content, plainText), owner, isSecretName: false, remainingDepth - 1);
         }
 
-        var fields =
-            evaluation.Secrets.Reveal(content.Text)?.TrimStart().StartsWith('{') == true
-                ? evaluation.Attempt(() => evaluation.Decode(content, isResource: true))
-                : null;
-        return WithSecrets(
-            real.Split(':').Skip(1).Select(step => fields?.Map?.GetValueOrDefault(step)).LastOrDefault(field => field is not null)
-                ?? content,
-            owner,
-            isName: false,
-            left - 1
-        );
+        return !isSecretName || mentioned.Exists(r => r.Kind == ComponentKind.Database)
+            ? value
+            : _symbols.Unknown(Secret, "it is a secret whose value is not in the scanned files");
+
+        string ResolveDynamicReference(Match reference) =>
+            evaluation.Budget.Walk(WithSecrets(reference.Groups[1].Value, owner, isSecretName: true, remainingDepth)).Text ?? "";
+    }
+
+    /// <summary>Returns the field of a JSON secret that a reference names after a colon, or else the whole secret.</summary>
+    private Value SelectJsonField(Value secret, string reference)
+    {
+        var isJson = evaluation.Secrets.Reveal(secret.Text)?.TrimStart().StartsWith('{') == true;
+        var fields = isJson ? evaluation.Attempt(() => evaluation.Decode(secret, isResource: true)) : null;
+        var namedFields = reference.Split(':').Skip(1).Select(segment => fields?.Map?.GetValueOrDefault(segment));
+        return namedFields.LastOrDefault(candidate => candidate is not null) ?? secret;
     }
 }

@@ -6,31 +6,33 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds;
 
-/// <summary>A resource as its cloud receives it.</summary>
-/// <param name="Key">What references call it; may hold marks.</param>
-/// <param name="Id">Logical id, such as <c>tf:module.db.aws_db_instance.orders[0]</c>; may hold marks.</param>
-/// <param name="Type">As its format spells it.</param>
-/// <param name="Label">What its author calls it.</param>
-/// <param name="At">Where it is declared.</param>
-/// <param name="Properties">An object.</param>
+/// <summary>Represents an evaluated resource as it is sent to the cloud provider.</summary>
+/// <param name="Key">The key that references use. It may contain placeholders for unknown values.</param>
+/// <param name="Id">The logical ID, such as <c>tf:module.db.aws_db_instance.orders[0]</c>. May contain placeholders.</param>
+/// <param name="Type">The resource type as written in the template format.</param>
+/// <param name="Label">The symbolic name in the template.</param>
+/// <param name="At">The position of the declaration.</param>
+/// <param name="Properties">The object that holds the resource's properties.</param>
 internal sealed record CloudResource(string Key, string Id, string Type, string Label, SourcePosition At, Value Properties)
 {
-    /// <summary>Why nobody knows whether, or how many times, it is deployed.</summary>
+    /// <summary>
+    /// Gets the reason why it is unknown whether or how often the resource is deployed, or null if it is known.
+    /// </summary>
     public Doubt? Existence { get; init; }
 
-    /// <summary>The region of its provider or stack.</summary>
+    /// <summary>Gets a function that returns the region of the resource's provider or stack.</summary>
     public Func<Value> Region { get; init; } = () => Value.Null;
 
-    /// <summary>What tells it from another one with the same key: its resource group.</summary>
+    /// <summary>Gets the resource group, which distinguishes resources that have the same key.</summary>
     public string? Group { get; init; }
 
-    /// <summary>True where a plan of the same source cannot say anything else of it.</summary>
+    /// <summary>Gets a value indicating whether a current Terraform plan must agree with the resource as written.</summary>
     public bool IsAsWritten { get; init; }
 }
 
-/// <summary>Files of parameters that are used together.</summary>
-/// <param name="Variant">Null for those that count where nothing is said.</param>
-/// <param name="Paths">Later ones win.</param>
+/// <summary>Represents parameter files that are used together.</summary>
+/// <param name="Variant">The name of the variant, or null for the files that apply by default.</param>
+/// <param name="Paths">The file paths. Later files override earlier ones.</param>
 internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string> Paths)
 {
     private static readonly string[] PlainWords =
@@ -50,76 +52,92 @@ internal sealed record ParameterSet(string? Variant, params IReadOnlyList<string
         "azuredeploy",
     ];
 
-    /// <summary>What a command sets over them, each as <c>name=value</c>.</summary>
+    /// <summary>Gets the command-line overrides, each in the form <c>name=value</c>.</summary>
     public IReadOnlyList<Value> Assignments { get; init; } = [];
 
-    /// <summary>Of files that are stated: the sets of the root for which they may stand.</summary>
+    /// <summary>Gets the discovered parameter sets that explicitly specified files may correspond to.</summary>
     public IReadOnlyList<ParameterSet> Alternatives { get; init; } = [];
 
-    /// <summary>Named after what the path says beside the name of the template.</summary>
+    /// <summary>Creates a set for one file. The variant name is the part of its path that the template's path lacks.</summary>
     public static ParameterSet OfFile(string path, string template)
     {
-        var own = template.Split('/', '.', '-', '_');
-        var name = string.Join(
-            '-',
-            RootedPath.FileName(path).Split('.', '-', '_').Except(own.Concat(PlainWords), StringComparer.OrdinalIgnoreCase)
-        );
-        var folder = RootedPath
+        var ignoredWords = template.Split('/', '.', '-', '_').Concat(PlainWords);
+        var distinctiveWords = RootedPath
+            .FileName(path)
+            .Split('.', '-', '_')
+            .Except(ignoredWords, StringComparer.OrdinalIgnoreCase);
+        var name = string.Join('-', distinctiveWords);
+        var environmentFolder = RootedPath
             .Folder(path)
             .Split('/')
             .Except(template.Split('/'))
-            .LastOrDefault(step => EnvironmentNames.NameIn(step, "?") is not null);
-        return new($"{folder}-{name}".Trim('-') is { Length: > 0 } variant ? variant : null, path);
+            .LastOrDefault(segment => EnvironmentNames.NameIn(segment, "?") is not null);
+        var variant = $"{environmentFolder}-{name}".Trim('-');
+        return new(variant.Length > 0 ? variant : null, path);
     }
 }
 
-/// <summary>A root module or template.</summary>
-/// <param name="Kind">Its kind.</param>
-/// <param name="Format">Name of its format for people.</param>
-/// <param name="Path">Its file; of a module the first one.</param>
-/// <param name="Name">The folder of a module, the path of a template without its ending.</param>
-/// <param name="Evaluate">Fills a deployment of it.</param>
+/// <summary>Represents a root module or top-level template.</summary>
+/// <param name="Kind">The kind of target that it produces.</param>
+/// <param name="Format">The display name of its format.</param>
+/// <param name="Path">The template file, or the first file of a module.</param>
+/// <param name="Name">The folder of a module, or the path of a template without its extension.</param>
+/// <param name="Evaluate">The action that evaluates the root into a deployment.</param>
 internal sealed record CloudRoot(TargetKind Kind, string Format, string Path, string Name, Action<CloudDeployment> Evaluate)
 {
-    /// <summary>Those that are found for it.</summary>
+    /// <summary>Gets the parameter sets found for this root in the scanned files.</summary>
     public IReadOnlyList<ParameterSet> Parameters { get; init; } = [];
 
-    /// <summary>The files that it is written in, without its modules.</summary>
+    /// <summary>Gets the paths of the root's own files, excluding its child modules.</summary>
     public IReadOnlyList<string> Sources { get; init; } = [Path];
 
-    /// <summary>The files that the user names for it; null where the user says nothing of it.</summary>
+    /// <summary>Gets the parameter files that the user specified, or null if the user did not configure this root.</summary>
     public IReadOnlyList<string>? Stated { get; init; }
 
-    /// <summary>The roots that a file of parameters is for: those with the most folders in common with it.</summary>
-    public static IEnumerable<T> Nearest<T>(IEnumerable<T> all, Func<T, string> pathOf, string path) =>
-        all.GroupBy(one =>
-                (RootedPath.FoldersAround(pathOf(one)).Intersect(RootedPath.FoldersAround(path)).Count(), -pathOf(one).Count('/'))
-            )
-            .MaxBy(g => g.Key)
-        ?? Enumerable.Empty<T>();
+    /// <summary>Returns the candidates that share the most folders with a path, preferring the least deeply nested.</summary>
+    public static IEnumerable<T> Nearest<T>(IEnumerable<T> all, Func<T, string> pathOf, string path)
+    {
+        return all.GroupBy(candidate => GetProximity(pathOf(candidate))).MaxBy(group => group.Key) ?? Enumerable.Empty<T>();
 
-    /// <summary>The file among some that a URL or path ends with; null where that is not one.</summary>
+        (int SharedFolders, int NegatedDepth) GetProximity(string other) =>
+            (RootedPath.FoldersAround(other).Intersect(RootedPath.FoldersAround(path)).Count(), -other.Count('/'));
+    }
+
+    /// <summary>
+    /// Returns the path that best matches the end of a URL or relative path, or null if there is no single match.
+    /// </summary>
     public static string? Locate(string? url, string from, IReadOnlyCollection<string> paths)
     {
-        var steps = (url ?? "").Split('?')[0].Split('/').Reverse().ToArray();
-        var best = paths
-            .Where(path => !IsInSiblingFolder(path))
-            .GroupBy(path => path.Split('/').Reverse().Zip(steps).TakeWhile(p => p.First == p.Second).Count())
-            .MaxBy(g => g.Key);
-        return RootedPath.Resolve(RootedPath.Folder(from), url ?? "") is { } beside && paths.Contains(beside) ? beside
-            : best?.Key > 0 && Nearest(best.Where(path => path != from), path => path, from).ToList() is [var only] ? only
-            : null;
+        if (RootedPath.Resolve(RootedPath.Folder(from), url ?? "") is { } resolved && paths.Contains(resolved))
+        {
+            return resolved;
+        }
 
-        // Of services/orders/stack.yaml and services/billing/stack.yaml, neither is the other.
+        var reversedUrlSegments = (url ?? "").Split('?')[0].Split('/').Reverse().ToArray();
+        var bestMatches = paths
+            .Where(path => !IsInSiblingFolder(path))
+            .GroupBy(path => PairSegmentsFromEnd(path).TakeWhile(p => p.First == p.Second).Count())
+            .MaxBy(group => group.Key);
+        if (bestMatches is not { Key: > 0 })
+        {
+            return null;
+        }
+
+        return Nearest(bestMatches.Where(path => path != from), path => path, from).ToList() is [var only] ? only : null;
+
+        IEnumerable<(string First, string Second)> PairSegmentsFromEnd(string path) =>
+            path.Split('/').Reverse().Zip(reversedUrlSegments);
+
+        // For example, services/orders/stack.yaml must not match services/billing/stack.yaml.
         bool IsInSiblingFolder(string path) =>
-            path.Split('/').Reverse().Zip(steps).SkipWhile(p => p.First == p.Second).Any(p => p.First == p.Second);
+            PairSegmentsFromEnd(path).SkipWhile(p => p.First == p.Second).Any(p => p.First == p.Second);
     }
 }
 
-/// <summary>A root with one set of parameters: what one command deploys.</summary>
+/// <summary>Represents a root module with one parameter set, which is what a single deploy command deploys.</summary>
 internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet parameters, string environment, Evaluation evaluation)
 {
-    /// <summary>Instances of one resource or module.</summary>
+    /// <summary>The maximum number of instances of one resource or module.</summary>
     public const int MaxCount = 2000;
 
     private const int StepsOfResource = 100;
@@ -130,55 +148,43 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
 
     public Evaluation Evaluation => evaluation;
 
-    /// <summary>That of its parameters, else the environment that was put in the place of a default.</summary>
+    /// <summary>Gets the variant of the parameter set, or else the environment name that replaced a default value.</summary>
     public string? Variant { get; private set; } = parameters.Variant;
 
     public List<CloudResource> Resources { get; } = [];
 
-    /// <summary>What it offers to other deployments: exports by their names, the state by its key.</summary>
+    /// <summary>Gets the values that other deployments can import: exports by name, and Terraform state by its key.</summary>
     public Dictionary<string, Func<Value>> Exports { get; } = [];
 
-    /// <summary>The deployments from which it may import.</summary>
+    /// <summary>Gets or sets the deployments that this deployment can import from.</summary>
     public IEnumerable<CloudDeployment> Neighbours { get; set; } = [];
 
-    /// <summary>Those from which it does.</summary>
+    /// <summary>Gets the deployments that this deployment has imported from.</summary>
     public HashSet<CloudDeployment> Imported { get; } = [];
 
-    /// <summary>Declares the resources; called once all deployments have named their exports.</summary>
+    /// <summary>Gets or sets the action that declares the resources. It runs after all exports are registered.</summary>
     public Action Declare { get; set; } = () => { };
 
-    /// <summary>The assignments of its parameters, as texts; what a variable of a script sets is unknown.</summary>
-    public IEnumerable<(string Name, Value Text)> Assigned =>
-        from assignment in parameters.Assignments
-        let parts = assignment.String.Split('=', 2)
-        select (
-            parts[0],
-            assignment.At is not null && parts[^1].Contains('$')
-                ? evaluation.Symbols.Unknown($"script {parts[^1]}", $"a script variable sets '{parts[0]}'", parts[0]) with
-                {
-                    At = assignment.At,
-                }
-                : assignment with
-                {
-                    Data = parts[^1],
-                }
-        );
+    /// <summary>Gets the command-line parameter values as strings. A value that a script variable sets is unknown.</summary>
+    public IEnumerable<(string Name, Value Text)> Assigned => parameters.Assignments.Select(ParseAssignment);
 
     /// <summary>
-    /// The default of an input of the root. Where that chooses another environment than the one that is asked about, and the root knows both, it is no value of this
-    /// deployment: who deploys to production says so.
+    /// Returns the default value of a root parameter. If the default selects a different environment than the analyzed one and
+    /// the root supports both, returns the analyzed environment instead, because a real deployment would override the default.
     /// </summary>
     public Value DefaultOf(string name, Value standard)
     {
-        var isOfOther =
+        var selectsOtherEnvironment =
             parameters.Variant is null
             && root.Stated is null
             && EnvironmentNames.NameIn(root.Name, environment) is null
             && EnvironmentInput().IsMatch(name)
-            && standard is { Unknown: null, Text: { } own }
-            && EnvironmentNames.RankOf(own) >= 0
-            && !EnvironmentNames.AreSame(own, environment);
-        if (!isOfOther || ParameterChoice.WordFor(environment, name, root.Sources, evaluation.Files) is not { } word)
+            && standard is { Unknown: null, Text: { } defaultEnvironment }
+            && EnvironmentNames.RankOf(defaultEnvironment) >= 0
+            && !EnvironmentNames.AreSame(defaultEnvironment, environment);
+        if (
+            !selectsOtherEnvironment || ParameterChoice.WordFor(environment, name, root.Sources, evaluation.Files) is not { } word
+        )
         {
             return standard;
         }
@@ -193,63 +199,46 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
         Resources.Add(resource);
     }
 
-    /// <summary>The export of the deployment, nearest by folder and name, that has one of this name, in which an unknown part stands for any text; null where that is not one.</summary>
+    /// <summary>
+    /// Returns the value that another deployment exports under a name, or null if there is no single best match. Unknown parts of
+    /// a name match any text. The deployment with the nearest folder and the most similar name is preferred.
+    /// </summary>
     public Value? Import(string name)
     {
-        var all = Neighbours
-            .SelectMany(d => d.Exports, (d, export) => (Deployment: d, Name: export.Key, export.Value))
-            .Where(e => Fits(e.Name, name) || Fits(name, e.Name))
+        var matches = Neighbours
+            .SelectMany(d => d.Exports, (d, export) => (Deployment: d, Name: export.Key, GetValue: export.Value))
+            .Where(e => MatchesPattern(e.Name, name) || MatchesPattern(name, e.Name))
             .ToList();
-        var nearest = CloudRoot.Nearest(
-            all.Exists(e => e.Name == name) ? all.Where(e => e.Name == name) : all,
-            e => e.Deployment.Root.Path,
-            root.Path
-        );
-        if (
-            nearest
-                .GroupBy(e =>
-                    RootedPath.FileName(e.Deployment.Root.Name).AsSpan().CommonPrefixLength(RootedPath.FileName(root.Name))
-                )
-                .MaxBy(g => g.Key)
-                ?.ToList()
-            is not [var only]
-        )
+        var candidates = matches.Exists(e => e.Name == name) ? matches.Where(e => e.Name == name) : matches;
+        var bestMatches = CloudRoot
+            .Nearest(candidates, e => e.Deployment.Root.Path, root.Path)
+            .GroupBy(e => RootedPath.FileName(e.Deployment.Root.Name).AsSpan().CommonPrefixLength(RootedPath.FileName(root.Name)))
+            .MaxBy(group => group.Key);
+        if (bestMatches?.ToList() is not [var only])
         {
             return null;
         }
 
         Imported.Add(only.Deployment);
-        return only.Value();
+        return only.GetValue();
 
-        bool Fits(string pattern, string text) =>
+        bool MatchesPattern(string pattern, string text) =>
             System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(evaluation.Symbols.Replace(pattern, _ => "*"), text)
             && evaluation.Symbols.Shown(pattern) != "";
     }
 
-    /// <summary>The first document of a file of JSON or YAML.</summary>
-    /// <exception cref="EvaluationException">It is not in the tree, or is broken.</exception>
+    /// <summary>Returns the first document of a JSON or YAML file.</summary>
+    /// <exception cref="EvaluationException">The file is not in the scanned tree, or is invalid.</exception>
     public YamlNode Document(string path) =>
         DocumentOf(evaluation.Open(path) ?? throw new EvaluationException($"'{path}' is not in the scanned files"));
 
-    /// <summary>Parameters in JSON. The Azure Developer CLI puts variables into them; one that is not set leaves a parameter to its default.</summary>
-    public Value ParametersIn(string path) =>
-        YamlConversion
-            .Plain.ToValue(Document(path))
-            .Copy(scalar =>
-                Substitution()
-                    .Replace(scalar.Text ?? "", m =>
-                        m.Groups[2].Success
-                            ? DefaultOf(m.Groups[1].Value, m.Groups[2].Value).String
-                            : evaluation.Missing("the environment variable", m.Groups[1].Value, null).String
-                    )
-                    is var text
-                && text == (scalar.Text ?? "")
-                    ? scalar
-                : evaluation.Symbols.Only(text) is not null ? Value.Null
-                : evaluation.Symbols.ByMarks(scalar with { Data = YamlConversion.Resolve(text, isHelm: false) })
-            );
+    /// <summary>
+    /// Reads a JSON parameter file and substitutes environment variables as the Azure Developer CLI does. A parameter that
+    /// consists of an unset variable keeps its default value.
+    /// </summary>
+    public Value ParametersIn(string path) => YamlConversion.Plain.ToValue(Document(path)).Copy(SubstituteVariables);
 
-    /// <summary>JSON may hold comments and tabs, as that of ARM does.</summary>
+    /// <summary>Parses the first document of a file. JSON may contain comments and tabs, as ARM templates do.</summary>
     public static YamlNode DocumentOf(ManifestFile file)
     {
         var yaml =
@@ -261,15 +250,48 @@ internal sealed partial class CloudDeployment(CloudRoot root, ParameterSet param
             : yaml.Documents.FirstOrDefault() ?? throw new EvaluationException("the file is empty", file.Start);
     }
 
-    /// <summary>The zones of a region, as an account lists them. Each is taken to have three.</summary>
-    public static Value ZonesOf(Value region, int count = 3) =>
-        Value.ListOf(
-            Enumerable.Range('a', count).Select(letter => $"{(region.Unknown is null ? region.Text : null)}{(char)letter}")
-        );
+    /// <summary>Creates the availability zone names of a region. By default, a region is assumed to have three zones.</summary>
+    public static Value ZonesOf(Value region, int count = 3)
+    {
+        var regionName = region.Unknown is null ? region.Text : null;
+        return Value.ListOf(Enumerable.Range('a', count).Select(letter => $"{regionName}{(char)letter}"));
+    }
 
     [GeneratedRegex(@"\$\{(\w+)(?::?[=-]([^}]*))?\}|\$\(secretOr[^)]*\)")]
     private static partial Regex Substitution();
 
     [GeneratedRegex("env|stage", RegexOptions.IgnoreCase)]
     private static partial Regex EnvironmentInput();
+
+    private (string Name, Value Text) ParseAssignment(Value assignment)
+    {
+        var parts = assignment.String.Split('=', 2);
+        var (name, text) = (parts[0], parts[^1]);
+        if (assignment.At is not null && text.Contains('$'))
+        {
+            var unknown = evaluation.Symbols.Unknown($"script {text}", $"a script variable sets '{name}'", name);
+            return (name, unknown with { At = assignment.At });
+        }
+
+        return (name, assignment with { Data = text });
+    }
+
+    private Value SubstituteVariables(Value scalar)
+    {
+        var original = scalar.Text ?? "";
+        var text = Substitution()
+            .Replace(original, match =>
+                match.Groups[2].Success
+                    ? DefaultOf(match.Groups[1].Value, match.Groups[2].Value).String
+                    : evaluation.Missing("the environment variable", match.Groups[1].Value, null).String
+            );
+        if (text == original)
+        {
+            return scalar;
+        }
+
+        return evaluation.Symbols.Only(text) is not null
+            ? Value.Null
+            : evaluation.Symbols.ByMarks(scalar with { Data = YamlConversion.Resolve(text, isHelm: false) });
+    }
 }

@@ -8,7 +8,7 @@ using Spof.Manifests.Scanning;
 namespace Spof.Manifests.Clouds;
 
 /// <summary>
-/// Infrastructure as code. A format only says what its roots are and evaluates them. Each root is a target, with those that it imports from.
+/// Reads an infrastructure-as-code format. Each root module becomes one target, together with the roots that it imports from.
 /// </summary>
 internal sealed class CloudFormat(
     string name,
@@ -47,18 +47,23 @@ internal sealed class CloudFormat(
 
     public string Name => name;
 
-    /// <summary>A file or name that the user gives and no template takes is an error: else another deployment would be judged in silence.</summary>
-    public static IEnumerable<string> UnusedStatements(IReadOnlyList<ManifestFile> templates, ManifestReading reading) =>
-        from parts in reading
+    /// <summary>
+    /// Returns the user-specified files and parameter names that no template uses. They are errors, because otherwise a different
+    /// deployment than the intended one would be analyzed without warning.
+    /// </summary>
+    public static IEnumerable<string> UnusedStatements(IReadOnlyList<ManifestFile> templates, ManifestReading reading)
+    {
+        return reading
             .Stated.Parameters.Concat(reading.Stated.VariableFiles)
             .Concat(reading.Stated.Variables)
-            .Select(given => given.Split('=', 2))
-        where
-            parts.Length == 1
-                ? !reading.WasRead(parts[0])
-                : !reading.TakenNames.Overlaps([Spof.Text.ConfigurationKey.Normalize(parts[0]), "Parameters:" + parts[0]])
-                    && !templates.Any(file => Regex.IsMatch(file.Text, $@"\b{Regex.Escape(parts[0])}\b"))
-        select parts[0];
+            .Select(input => input.Split('=', 2))
+            .Where(parts => parts.Length == 1 ? !reading.WasRead(parts[0]) : !IsParameterUsed(parts[0]))
+            .Select(parts => parts[0]);
+
+        bool IsParameterUsed(string parameter) =>
+            reading.TakenNames.Overlaps([Spof.Text.ConfigurationKey.Normalize(parameter), "Parameters:" + parameter])
+            || templates.Any(file => Regex.IsMatch(file.Text, $@"\b{Regex.Escape(parameter)}\b"));
+    }
 
     public bool IsCandidate(string path) => isCandidate(path);
 
@@ -71,57 +76,57 @@ internal sealed class CloudFormat(
             return;
         }
 
-        var (judged, variants) = Evaluate(claimed, reading);
-        foreach (var together in Connected(judged))
+        var (analyzed, variants) = Evaluate(claimed, reading);
+        foreach (var group in Connected(analyzed))
         {
-            Declare(together, isVariant: false, isNamed: judged.Count(d => d.Root == together[0].Root) > 1, reading);
+            Declare(group, isVariant: false, includeVariantName: analyzed.Count(d => d.Root == group[0].Root) > 1, reading);
         }
 
         variants.ForEach(variant =>
-            Declare([variant, .. variant.Imported.Except([variant])], isVariant: true, isNamed: true, reading)
+            Declare([variant, .. variant.Imported.Except([variant])], isVariant: true, includeVariantName: true, reading)
         );
     }
 
-    /// <summary>All deployments with their resources. A template that another one nests is none by itself.</summary>
+    /// <summary>Evaluates all deployments and their resources. A template that another one nests is not returned.</summary>
     public (List<CloudDeployment> Judged, List<CloudDeployment> Variants) Evaluate(
         IReadOnlyList<ManifestFile> claimed,
         ManifestReading reading
     )
     {
         var (symbols, roots) = (new Symbols(), rootsOf(claimed, reading).ToList());
-        var all = roots
-            .SelectMany(new ParameterChoice(roots, reading).SetsOf, (root, set) =>
-                (
-                    Deployment: new CloudDeployment(
-                        root,
-                        set.Set,
-                        reading.Environment,
-                        new(reading, symbols, root.Format, new(root.Path, 1))
-                    ),
-                    set.IsJudged
-                )
+        var parameterChoice = new ParameterChoice(roots, reading);
+        var deployments = roots
+            .SelectMany(parameterChoice.SetsOf, (root, choice) =>
+                (Deployment: CreateDeployment(root, choice.Set), IsAnalyzed: choice.IsJudged)
             )
             .ToList();
-        foreach (var (deployment, isJudged) in all)
+        foreach (var (deployment, isAnalyzed) in deployments)
         {
-            deployment.Neighbours = all.Where(other =>
-                    isJudged
-                        ? other.IsJudged
-                        : !other.IsJudged && other.Deployment.Parameters.Variant == deployment.Parameters.Variant
+            deployment.Neighbours = deployments
+                .Where(other =>
+                    isAnalyzed
+                        ? other.IsAnalyzed
+                        : !other.IsAnalyzed && other.Deployment.Parameters.Variant == deployment.Parameters.Variant
                 )
                 .Select(other => other.Deployment);
             deployment.Evaluation.Try(null, () => deployment.Root.Evaluate(deployment));
         }
 
-        all.ForEach(one => one.Deployment.Evaluation.Try(null, one.Deployment.Declare));
-        var readers = all.SelectMany(one => one.Deployment.Evaluation.Read, (one, path) => (one.Deployment.Root, path))
-            .ToLookup(r => r.path, r => r.Root.Path);
-        var tops = all.Where(one =>
-                one.Deployment.Root is { Format: "Bicep" } or { Stated: not null }
-                || readers[one.Deployment.Root.Path].All(one.Deployment.Evaluation.Read.Contains)
-            )
-            .ToLookup(one => one.IsJudged, one => one.Deployment);
-        return ([.. tops[true]], [.. tops[false]]);
+        deployments.ForEach(entry => entry.Deployment.Evaluation.Try(null, entry.Deployment.Declare));
+        var rootPathsByReadFile = deployments
+            .SelectMany(entry => entry.Deployment.Evaluation.Read, (entry, path) => (entry.Deployment.Root, path))
+            .ToLookup(read => read.path, read => read.Root.Path);
+        var topLevel = deployments
+            .Where(entry => IsTopLevel(entry.Deployment))
+            .ToLookup(entry => entry.IsAnalyzed, entry => entry.Deployment);
+        return ([.. topLevel[true]], [.. topLevel[false]]);
+
+        CloudDeployment CreateDeployment(CloudRoot root, ParameterSet parameters) =>
+            new(root, parameters, reading.Environment, new(reading, symbols, root.Format, new(root.Path, 1)));
+
+        bool IsTopLevel(CloudDeployment candidate) =>
+            candidate.Root is { Format: "Bicep" } or { Stated: not null }
+            || rootPathsByReadFile[candidate.Root.Path].All(candidate.Evaluation.Read.Contains);
     }
 
     private static List<List<CloudDeployment>> Connected(List<CloudDeployment> all)
@@ -139,8 +144,10 @@ internal sealed class CloudFormat(
         return groups;
     }
 
-    private static string? TaggedEnvironment(IEnumerable<CloudResource> resources) =>
-        resources
+    /// <summary>Returns the value of the environment tag if all tagged resources agree on it; otherwise, null.</summary>
+    private static string? TaggedEnvironment(IEnumerable<CloudResource> resources)
+    {
+        var environments = resources
             .Where(r => Catalogue.ResourceCatalogue.Rows.ContainsKey(r.Type))
             .Select(r => (r.Properties.Data as LazyObject)?["tags"] ?? r.Properties["tags"])
             .Where(tags => tags.IsObject)
@@ -148,40 +155,46 @@ internal sealed class CloudFormat(
             .Where(tag => tag.Key.ToLowerInvariant() is "environment" or "env")
             .Select(tag => tag.Value.Unknown is null ? tag.Value.Text : null)
             .Distinct(StringComparer.OrdinalIgnoreCase)
-            .ToArray()
-            is [var only]
-            ? only
-            : null;
+            .ToArray();
+        return environments is [var only] ? only : null;
+    }
 
-    private void Declare(List<CloudDeployment> together, bool isVariant, bool isNamed, ManifestReading reading)
+    private void Declare(List<CloudDeployment> deployments, bool isVariant, bool includeVariantName, ManifestReading reading)
     {
-        var (root, variant) = (together[0].Root, together[0].Parameters.Variant);
-        var evaluation = new Evaluation(reading, together[0].Evaluation.Symbols, root.Format, together[0].Evaluation.Start);
+        var primary = deployments[0];
+        var root = primary.Root;
+        var variantName = includeVariantName ? primary.Parameters.Variant : null;
+        var idSuffix = variantName is null ? "" : "@" + variantName;
+        var evaluation = new Evaluation(reading, primary.Evaluation.Symbols, root.Format, primary.Evaluation.Start);
         var target = new TargetDeclaration
         {
-            Id = $"{prefix}:{root.Name}".TrimEnd(':') + (isNamed && variant is not null ? "@" + variant : ""),
+            Id = $"{prefix}:{root.Name}".TrimEnd(':') + idSuffix,
             Kind = root.Kind,
-            Name = (isNamed ? variant : null) ?? (root.Name == "" ? root.Format : root.Name),
+            Name = variantName ?? (root.Name == "" ? root.Format : root.Name),
             IsVariant = isVariant,
-            RenderedFrom = [.. together.Select(d => d.Root.Path)],
+            RenderedFrom = [.. deployments.Select(d => d.Root.Path)],
         };
         evaluation.Try(null, () =>
         {
-            var resources = together.SelectMany(d => d.Resources).ToLookup(ClusterResources.IsOne);
-            var cloud = new CloudTarget([.. resources[false]], evaluation);
-            target = cloud.Declare(target) with { TaggedEnvironment = TaggedEnvironment(resources[false]) };
-            reading.Installed.AddRange(
-                isVariant ? [] : new ClusterResources(cloud.Containers, root, evaluation).DeploymentsOf(resources[true])
-            );
+            var resources = deployments.SelectMany(d => d.Resources).ToLookup(ClusterResources.IsOne);
+            var (kubernetesResources, cloudResources) = (resources[true], resources[false]);
+            var cloud = new CloudTarget([.. cloudResources], evaluation);
+            target = cloud.Declare(target) with { TaggedEnvironment = TaggedEnvironment(cloudResources) };
+            if (!isVariant)
+            {
+                reading.Installed.AddRange(
+                    new ClusterResources(cloud.Containers, root, evaluation).DeploymentsOf(kubernetesResources)
+                );
+            }
         });
-        Gap[] gaps = [.. together.SelectMany(d => d.Evaluation.Gaps).Concat(evaluation.Gaps)];
+        Gap[] gaps = [.. deployments.SelectMany(d => d.Evaluation.Gaps).Concat(evaluation.Gaps)];
         reading.AddGaps(isVariant ? [] : gaps);
         if (!target.Workloads.IsEmpty)
         {
             reading.AddTarget(
                 target with
                 {
-                    Variant = together[0].Variant ?? EnvironmentNames.NameIn(root.Name, reading.Environment),
+                    Variant = primary.Variant ?? EnvironmentNames.NameIn(root.Name, reading.Environment),
                     Gaps = isVariant ? [.. gaps] : [],
                 }
             );

@@ -3,30 +3,33 @@ using System.Numerics;
 
 namespace Spof.Manifests.Clouds;
 
-/// <summary>Arithmetic on prefixes of IP addresses.</summary>
+/// <summary>Calculates host addresses and subnets from CIDR prefixes.</summary>
 internal static class Networks
 {
-    /// <summary>A negative number counts from the end.</summary>
-    public static string Host(string prefix, int number) =>
-        Address(prefix, Parse(prefix).Free, number < 0 ? (BigInteger.One << Parse(prefix).Free) + number : number);
+    /// <summary>Returns the address with the specified host number. A negative number counts from the end.</summary>
+    public static string Host(string prefix, int number)
+    {
+        var hostBits = Parse(prefix).HostBits;
+        return Address(prefix, hostBits, number < 0 ? (BigInteger.One << hostBits) + number : number);
+    }
 
     public static string Subnet(string prefix, int bits, BigInteger number) =>
         $"{Address(prefix, bits, number)}/{IPNetwork.Parse(prefix).PrefixLength + bits}";
 
-    /// <summary>One after the other, each at the next multiple of its size.</summary>
+    /// <summary>Allocates consecutive subnets, each aligned to a multiple of its own size.</summary>
     public static IEnumerable<string> Subnets(string prefix, IEnumerable<int> lengths)
     {
         var used = BigInteger.Zero;
         foreach (var bits in lengths)
         {
-            var size = BigInteger.One << checked((byte)(Parse(prefix).Free - bits));
+            var size = BigInteger.One << checked((byte)(Parse(prefix).HostBits - bits));
             var number = (used + size - 1) / size;
             used = (number + 1) * size;
             yield return Subnet(prefix, bits, number);
         }
     }
 
-    private static (byte[] Start, int Free) Parse(string prefix)
+    private static (byte[] BaseAddress, int HostBits) Parse(string prefix)
     {
         var network = IPNetwork.Parse(prefix);
         var start = network.BaseAddress.GetAddressBytes();
@@ -35,9 +38,13 @@ internal static class Networks
 
     private static string Address(string prefix, int bits, BigInteger number)
     {
-        var (start, free) = Parse(prefix);
-        var offset =
-            number >= 0 && number.GetBitLength() <= bits ? number << checked((byte)(free - bits)) : throw new OverflowException();
+        var (start, hostBits) = Parse(prefix);
+        if (number < 0 || number.GetBitLength() > bits)
+        {
+            throw new OverflowException();
+        }
+
+        var offset = number << checked((byte)(hostBits - bits));
         return new IPAddress([
             .. start.Select((part, i) => (byte)(part | (byte)((offset >> (8 * (start.Length - 1 - i))) & byte.MaxValue))),
         ]).ToString();

@@ -3,7 +3,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds;
 
-/// <summary>With which parameters each root is deployed, by files, by commands of scripts and pipelines and by the user, and which of these deployments are judged.</summary>
+/// <summary>
+/// Determines the parameter sets of each root from parameter files, scripts, pipelines and user input, and selects the sets to
+/// analyze.
+/// </summary>
 internal sealed class ParameterChoice(IReadOnlyList<CloudRoot> roots, ManifestReading reading)
 {
     private static readonly string[] SharedWords =
@@ -23,71 +26,23 @@ internal sealed class ParameterChoice(IReadOnlyList<CloudRoot> roots, ManifestRe
 
     private readonly ILookup<CloudRoot, ParameterSet> _commands = PipelineParameters.Find(roots, reading);
 
-    /// <summary>
-    /// Judged are the sets of the environment that is asked about; else, where there are only such as <c>eu</c> and <c>us</c>, each; else the default. In Terraform, files
-    /// without an environment lie below all others.
-    /// </summary>
+    /// <summary>Returns the parameter sets of a root and whether each one is analyzed.</summary>
     public IEnumerable<(ParameterSet Set, bool IsJudged)> SetsOf(CloudRoot root)
     {
-        var isLayered = root.Kind == TargetKind.Terraform;
-        var found = root
-            .Parameters.Where(s => s.Variant?.Split('-').Any(word => word is "example" or "sample") != true)
-            .ToLookup(s => string.Join('-', (s.Variant?.Split('-') ?? []).Except(isLayered ? SharedWords : [])));
-        var names = found.Select(same => same.Key).Where(name => name != "").ToList();
-        names.AddRange([
-            .. _commands[root]
-                .Select(c => c.Variant)
-                .OfType<string>()
-                .Distinct()
-                .Where(name => !names.Exists(other => IsFor(name, other))),
-        ]);
-        var named = names.ConvertAll(name => Combine(name, [.. found[""].Where(_ => isLayered), .. found[name]]));
-        var chosen =
-            named.FindAll(s => DistanceOf(s.Variant!) < 0) is [_, ..] meant ? meant
-            : (isLayered || !found.Contains("")) && named.FindAll(s => DistanceOf(s.Variant!) is null) is [_, ..] plain ? plain
-            : [Combine(null, [.. found[""]])];
-        var given = (isLayered ? reading.Stated.Variables : reading.Stated.Parameters)
-            .Where(text => text.Contains('='))
-            .Select(text => (Value)text);
-        var judged = root.Stated is { } stated ? [OfStated(stated)] : chosen;
-        return judged
-            .Select(set => (WithGiven(set), !IsOfOtherEnvironment(root)))
-            .Concat(named.ExceptBy(judged.Select(set => set.Variant), set => set.Variant).Select(set => (set, false)));
-
-        ParameterSet WithGiven(ParameterSet set) => set with { Assignments = [.. set.Assignments, .. given] };
-
-        ParameterSet OfStated(IReadOnlyList<string> paths)
-        {
-            var variant = paths is [.., var last] ? ParameterSet.OfFile(last, root.Name).Variant : null;
-            var alike = EnvironmentNames.NameIn(variant ?? "", reading.Environment) is { } environment
-                ? named.FindAll(set => IsFor(environment, set.Variant))
-                : [];
-            return new(variant, paths) { Alternatives = [.. (alike.Count > 0 ? alike : chosen.Union(named)).Select(WithGiven)] };
-        }
-
-        ParameterSet Combine(string? name, ParameterSet[] own)
-        {
-            // A command that names a file is about the variant of that file alone.
-            var parts = own.Concat(
-                    _commands[root]
-                        .Where(c =>
-                            c.Variant is null
-                            || (
-                                IsFor(c.Variant, name)
-                                && (
-                                    !found.Contains(name!)
-                                    || c.Paths.Count == 0
-                                    || found[name!].Any(s => s.Paths.Intersect(c.Paths).Any())
-                                )
-                            )
-                        )
-                )
-                .ToList();
-            return new(name, [.. parts.SelectMany(s => s.Paths)]) { Assignments = [.. parts.SelectMany(s => s.Assignments)] };
-        }
+        var filesByVariant = GroupFilesByVariant(root);
+        var variantSets = GetVariantNames(root, filesByVariant).ConvertAll(name => CombineSets(root, name, filesByVariant));
+        var selectedSets = SelectSets(root, variantSets, filesByVariant);
+        var analyzedSets = root.Stated is { } paths ? [CreateExplicitSet(root, paths, variantSets, selectedSets)] : selectedSets;
+        var otherSets = variantSets.ExceptBy(analyzedSets.Select(set => set.Variant), set => set.Variant);
+        return analyzedSets
+            .Select(set => (WithUserAssignments(root, set), !IsOfOtherEnvironment(root)))
+            .Concat(otherSets.Select(set => (set, false)));
     }
 
-    /// <summary>What some files call an environment, by preference in a line about one input; null where they do not name it.</summary>
+    /// <summary>
+    /// Returns the word that files use for an environment, such as "prod" for production, or null if they do not mention it.
+    /// Lines that mention the parameter or its allowed values are searched first.
+    /// </summary>
     public static string? WordFor(string environment, string input, IEnumerable<string> paths, FileSet files) =>
         paths
             .SelectMany(path => (files.Open(path)?.Text ?? "").Split('\n'))
@@ -98,36 +53,149 @@ internal sealed class ParameterChoice(IReadOnlyList<CloudRoot> roots, ManifestRe
             .SelectMany(line => line.Split(Delimiters, StringSplitOptions.TrimEntries))
             .FirstOrDefault(word => EnvironmentNames.AreSame(word, environment));
 
+    /// <summary>Returns whether files without a variant also apply to every variant, as they do in Terraform.</summary>
+    private static bool HasLayeredFiles(CloudRoot root) => root.Kind == TargetKind.Terraform;
+
+    /// <summary>Groups a root's parameter files by variant, ignoring samples. The default files have an empty key.</summary>
+    private static ILookup<string, ParameterSet> GroupFilesByVariant(CloudRoot root)
+    {
+        var ignoredWords = HasLayeredFiles(root) ? SharedWords : [];
+        return root
+            .Parameters.Where(set => set.Variant?.Split('-').Any(word => word is "example" or "sample") != true)
+            .ToLookup(set => string.Join('-', (set.Variant?.Split('-') ?? []).Except(ignoredWords)));
+    }
+
+    /// <summary>Returns the variants that have files, followed by the environments that only pipelines mention.</summary>
+    private List<string> GetVariantNames(CloudRoot root, ILookup<string, ParameterSet> filesByVariant)
+    {
+        var fileVariants = filesByVariant.Select(group => group.Key).Where(name => name != "").ToList();
+        var pipelineVariants = _commands[root]
+            .Select(set => set.Variant)
+            .OfType<string>()
+            .Distinct()
+            .Where(name => !fileVariants.Exists(other => IsFor(name, other)));
+        return [.. fileVariants, .. pipelineVariants];
+    }
+
+    /// <summary>
+    /// Selects the sets of the analyzed environment; otherwise, all sets that name no environment, such as <c>eu</c> and
+    /// <c>us</c>; otherwise, the default set.
+    /// </summary>
+    private List<ParameterSet> SelectSets(
+        CloudRoot root,
+        List<ParameterSet> variantSets,
+        ILookup<string, ParameterSet> filesByVariant
+    )
+    {
+        var environmentSets = variantSets.FindAll(set => DistanceOf(set.Variant!) < 0);
+        if (environmentSets.Count > 0)
+        {
+            return environmentSets;
+        }
+
+        if (HasLayeredFiles(root) || !filesByVariant.Contains(""))
+        {
+            var neutralSets = variantSets.FindAll(set => DistanceOf(set.Variant!) is null);
+            if (neutralSets.Count > 0)
+            {
+                return neutralSets;
+            }
+        }
+
+        return [CombineSets(root, null, filesByVariant)];
+    }
+
+    /// <summary>Combines the files and pipeline parameters of a variant, or the default ones if the variant is null.</summary>
+    private ParameterSet CombineSets(CloudRoot root, string? variant, ILookup<string, ParameterSet> filesByVariant)
+    {
+        var baseFiles = variant is not null && HasLayeredFiles(root) ? filesByVariant[""] : [];
+        List<ParameterSet> parts = [.. baseFiles, .. filesByVariant[variant ?? ""], .. _commands[root].Where(AppliesToVariant)];
+        return new(variant, [.. parts.SelectMany(set => set.Paths)])
+        {
+            Assignments = [.. parts.SelectMany(set => set.Assignments)],
+        };
+
+        bool AppliesToVariant(ParameterSet command)
+        {
+            if (command.Variant is null)
+            {
+                return true;
+            }
+
+            if (!IsFor(command.Variant, variant))
+            {
+                return false;
+            }
+
+            // A command that names a file applies only to the variant of that file.
+            return !filesByVariant.Contains(variant!)
+                || command.Paths.Count == 0
+                || filesByVariant[variant!].Any(set => set.Paths.Intersect(command.Paths).Any());
+        }
+    }
+
+    /// <summary>Creates the set for the files that the user specified.</summary>
+    private ParameterSet CreateExplicitSet(
+        CloudRoot root,
+        IReadOnlyList<string> paths,
+        List<ParameterSet> variantSets,
+        List<ParameterSet> selectedSets
+    )
+    {
+        var variant = paths is [.., var last] ? ParameterSet.OfFile(last, root.Name).Variant : null;
+        var sameEnvironment = EnvironmentNames.NameIn(variant ?? "", reading.Environment) is { } environment
+            ? variantSets.FindAll(set => IsFor(environment, set.Variant))
+            : [];
+        var alternatives = sameEnvironment.Count > 0 ? sameEnvironment : selectedSets.Union(variantSets);
+        return new(variant, paths) { Alternatives = [.. alternatives.Select(set => WithUserAssignments(root, set))] };
+    }
+
+    private ParameterSet WithUserAssignments(CloudRoot root, ParameterSet set)
+    {
+        var inputs = root.Kind == TargetKind.Terraform ? reading.Stated.Variables : reading.Stated.Parameters;
+        var assignments = inputs.Where(text => text.Contains('=')).Select(text => (Value)text);
+        return set with { Assignments = [.. set.Assignments, .. assignments] };
+    }
+
     private bool IsFor(string environment, string? variant) =>
-        EnvironmentNames.NameIn(variant ?? "", reading.Environment) is { } own && EnvironmentNames.AreSame(own, environment);
+        EnvironmentNames.NameIn(variant ?? "", reading.Environment) is { } name && EnvironmentNames.AreSame(name, environment);
 
-    /// <summary>How far the environment in a name is from that which is asked about: negative for the same, null where it names none.</summary>
-    private int? DistanceOf(string name) =>
-        EnvironmentNames.NameIn(name, reading.Environment) is not { } own ? null
-        : EnvironmentNames.AreSame(own, reading.Environment) ? -1
-        : EnvironmentNames.RankOf(own);
+    /// <summary>Returns -1 if a name contains the analyzed environment, the rank of any other one, or null for none.</summary>
+    private int? DistanceOf(string name)
+    {
+        if (EnvironmentNames.NameIn(name, reading.Environment) is not { } environment)
+        {
+            return null;
+        }
 
-    /// <summary><c>dev-portal</c> is no environment, unless there is another portal.</summary>
-    private bool IsOfOtherEnvironment(CloudRoot root) =>
-        root.Stated is null
-        && DistanceOf(Words(root)) is { } own
-        && roots.Any(other =>
-            DistanceOf(Words(other)) < own
-            && (root.Name.Split('/').Any(step => EnvironmentNames.RankOf(step) >= 0) || Stem(root) == Stem(other))
-        );
+        return EnvironmentNames.AreSame(environment, reading.Environment) ? -1 : EnvironmentNames.RankOf(environment);
+    }
+
+    /// <summary>
+    /// Returns whether another root matches the analyzed environment better. A name such as <c>dev-portal</c> denotes an
+    /// environment only if another root is also named <c>portal</c>.
+    /// </summary>
+    private bool IsOfOtherEnvironment(CloudRoot root)
+    {
+        if (root.Stated is not null || DistanceOf(Words(root)) is not { } distance)
+        {
+            return false;
+        }
+
+        var hasEnvironmentFolder = root.Name.Split('/').Any(segment => EnvironmentNames.RankOf(segment) >= 0);
+        return roots.Any(other => DistanceOf(Words(other)) < distance && (hasEnvironmentFolder || Stem(root) == Stem(other)));
+    }
 
     private static string Words(CloudRoot root) =>
         string.Join('/', root.Name.Split('/').Select(System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName));
 
-    /// <summary>Its name without environments and without the words of regions, which are short or hold a direction.</summary>
-    private static string Stem(CloudRoot root) =>
-        EnvironmentNames.Bare(
-            string.Join(
-                '-',
-                Words(root)
-                    .Split('/', '.', '_', '-')
-                    .Select(word => word.TrimEnd([.. "0123456789"]))
-                    .Where(word => word.Length > 2 && !Array.Exists(Directions, word.Contains))
-            )
-        );
+    /// <summary>Returns a root's name without environments and region words, which are short or contain a direction.</summary>
+    private static string Stem(CloudRoot root)
+    {
+        var words = Words(root)
+            .Split('/', '.', '_', '-')
+            .Select(word => word.TrimEnd([.. "0123456789"]))
+            .Where(word => word.Length > 2 && !Array.Exists(Directions, word.Contains));
+        return EnvironmentNames.Bare(string.Join('-', words));
+    }
 }

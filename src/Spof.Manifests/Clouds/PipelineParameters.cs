@@ -5,7 +5,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds;
 
-/// <summary>The parameters that one script or pipeline gives to roots, each for the environment that its words, its job or its path name.</summary>
+/// <summary>
+/// Reads the parameters that a script or pipeline passes to root modules. The environment of each set is inferred from the
+/// command line, the enclosing job or the file path.
+/// </summary>
 internal sealed partial class PipelineParameters(ManifestFile script, IReadOnlyList<CloudRoot> roots, ManifestReading reading)
 {
     private static readonly string[] AssigningOptions = ["-var", "--var", "--parameters", "-p", "--parameter-overrides"];
@@ -32,65 +35,72 @@ internal sealed partial class PipelineParameters(ManifestFile script, IReadOnlyL
     [GeneratedRegex("""(?:(?<!\S)-(?<name>\w+) +|\b(?<name>\w+)=)"?(?<value>[^\s"',]*)""")]
     private static partial Regex Assignment();
 
-    /// <summary>The names of the jobs, stages and environments around a line.</summary>
-    private static IEnumerable<string?> NamesAround(YamlNode? node, int line) =>
-        node is null
-            ? []
-            : NamingKeys
-                .Select(key => (node.Find(key, "name") ?? node[key])?.Text)
-                .Concat(
-                    node.Entries.Where(e => e.KeyAt.Line <= line)
-                        .TakeLast(1)
-                        .SelectMany(e => NamesAround(e.Value, line).Prepend(e.Key))
-                )
-                .Concat(NamesAround(node.Items.LastOrDefault(item => item.Line <= line), line));
+    /// <summary>Returns the names of the jobs, stages and environments that enclose a line.</summary>
+    private static IEnumerable<string?> NamesAround(YamlNode? node, int line)
+    {
+        if (node is null)
+        {
+            return [];
+        }
 
-    /// <summary>Variables for Terraform, and inputs of the tasks that deploy a template which the pipeline names.</summary>
+        var ownNames = NamingKeys.Select(key => (node.Find(key, "name") ?? node[key])?.Text);
+        var namesInEntry = node
+            .Entries.Where(entry => entry.KeyAt.Line <= line)
+            .TakeLast(1)
+            .SelectMany(entry => NamesAround(entry.Value, line).Prepend(entry.Key));
+        var namesInItem = NamesAround(node.Items.LastOrDefault(item => item.Line <= line), line);
+        return ownNames.Concat(namesInEntry).Concat(namesInItem);
+    }
+
+    /// <summary>Reads <c>TF_VAR_</c> variables, and the parameter inputs of pipeline tasks that deploy a template.</summary>
     private IEnumerable<(CloudRoot Root, ParameterSet Set)> OfSettings() =>
         from line in script.Text.Split('\n').Index()
         where line.Item.Contains("TF_VAR_", StringComparison.Ordinal) || line.Item.Contains("arameter", StringComparison.Ordinal)
         from match in Setting().Matches(line.Item)
-        let isVariable = match.Groups[1].Value.StartsWith('T')
         from root in roots
-        where
-            root.Kind == TargetKind.Terraform
-                ? isVariable
-                : !isVariable && script.Text.Contains(RootedPath.FileName(root.Path), StringComparison.Ordinal)
-        select (
-            root,
-            SetOf(
-                new(script.Path, line.Index + 1),
-                isVariable ? [] : [line.Item],
-                [],
-                isVariable
-                    ? [$"{match.Groups[1]}={match.Groups[2].Value.TrimEnd().TrimEnd('"', '\'')}"]
-                    : Assignment().Matches(match.Groups[2].Value).Select(m => $"{m.Groups["name"]}={m.Groups["value"]}")
-            )
-        );
+        where IsSettingForRoot(match, root)
+        select (root, ParseSetting(match, line.Item, new(script.Path, line.Index + 1)));
+
+    private static bool IsTerraformVariable(Match setting) => setting.Groups[1].Value.StartsWith('T');
+
+    private bool IsSettingForRoot(Match setting, CloudRoot root) =>
+        root.Kind == TargetKind.Terraform
+            ? IsTerraformVariable(setting)
+            : !IsTerraformVariable(setting) && script.Text.Contains(RootedPath.FileName(root.Path), StringComparison.Ordinal);
+
+    private ParameterSet ParseSetting(Match setting, string line, SourcePosition at)
+    {
+        var (name, value) = (setting.Groups[1].Value, setting.Groups[2].Value);
+        if (IsTerraformVariable(setting))
+        {
+            return SetOf(at, [], [], [$"{name}={value.TrimEnd().TrimEnd('"', '\'')}"]);
+        }
+
+        return SetOf(at, [line], [], Assignment().Matches(value).Select(m => $"{m.Groups["name"]}={m.Groups["value"]}"));
+    }
 
     private IEnumerable<(CloudRoot Root, ParameterSet Set)> OfCommands() =>
         from command in ScriptCommands.CommandsInFile(script)
-        let words = CommandWords
-            .Split(command.Text)
-            .SelectMany(word => word.StartsWith('-') ? word.Split('=', 2) : [word])
-            .ToArray()
+        let words = SplitCommandLine(command.Text)
         from root in RootsOf(words)
-        select (
-            root,
-            SetOf(
-                command.At,
-                words,
-                Given(words, "-var-file", "--var-file")
-                    .Select(path => CloudRoot.Locate(path, root.Path, [.. root.Parameters.SelectMany(set => set.Paths)]))
-                    .OfType<string>(),
-                Given(words, AssigningOptions)
-                    .Where(word => word.Contains('='))
-                    .Select(word =>
-                        word.Replace("ParameterKey=", "", StringComparison.Ordinal)
-                            .Replace(",ParameterValue", "", StringComparison.Ordinal)
-                    )
-            )
-        );
+        select (root, SetOf(command.At, words, FindVariableFiles(words, root), GetAssignments(words)));
+
+    /// <summary>Splits a command into words, and each <c>-option=value</c> into two.</summary>
+    private static string[] SplitCommandLine(string command) =>
+        [.. CommandWords.Split(command).SelectMany(word => word.StartsWith('-') ? word.Split('=', 2) : [word])];
+
+    private static IEnumerable<string> FindVariableFiles(string[] words, CloudRoot root) =>
+        Given(words, "-var-file", "--var-file")
+            .Select(path => CloudRoot.Locate(path, root.Path, [.. root.Parameters.SelectMany(set => set.Paths)]))
+            .OfType<string>();
+
+    private static IEnumerable<string> GetAssignments(string[] words) =>
+        Given(words, AssigningOptions)
+            .Where(word => word.Contains('='))
+            .Select(word =>
+                word.Replace("ParameterKey=", "", StringComparison.Ordinal)
+                    .Replace(",ParameterValue", "", StringComparison.Ordinal)
+            );
 
     private static IEnumerable<string> Given(string[] words, params string[] options) =>
         words
@@ -100,12 +110,10 @@ internal sealed partial class PipelineParameters(ManifestFile script, IReadOnlyL
 
     private ParameterSet SetOf(SourcePosition at, string[] words, IEnumerable<string> paths, IEnumerable<string> assignments)
     {
-        var around = NamesAround(FileNames.IsYaml(script.Name) ? script.Yaml.Documents.FirstOrDefault() : null, at.Line);
+        var enclosingNames = NamesAround(FileNames.IsYaml(script.Name) ? script.Yaml.Documents.FirstOrDefault() : null, at.Line);
+        var argumentValues = words.SelectMany(word => word.Split(' ')).Select(word => word.Split('=')[^1]);
         var environment = EnvironmentNames.NameIn(
-            string.Join(
-                '/',
-                [at.Path, .. around, .. words.SelectMany(word => word.Split(' ')).Select(word => word.Split('=')[^1])]
-            ),
+            string.Join('/', [at.Path, .. enclosingNames, .. argumentValues]),
             reading.Environment
         );
         return new(environment, [.. paths.Where(_ => environment is not null)])
@@ -114,7 +122,7 @@ internal sealed partial class PipelineParameters(ManifestFile script, IReadOnlyL
         };
     }
 
-    /// <summary>The root that a command deploys: that which it names, else the only one that it can mean.</summary>
+    /// <summary>Returns the root that a deploy command names, or else the only root of the command's format.</summary>
     private IEnumerable<CloudRoot> RootsOf(string[] words)
     {
         var kind = words switch
@@ -125,12 +133,21 @@ internal sealed partial class PipelineParameters(ManifestFile script, IReadOnlyL
                 TargetKind.CloudFormation,
             _ => TargetKind.Code,
         };
-        var all = roots.Where(root => root.Kind == kind).ToLookup(root => kind == TargetKind.Terraform ? root.Name : root.Path);
-        var named = Given(words, "-chdir", "-f", "-t", "--template-file", "--template-body").FirstOrDefault()
+        var rootsByPath = roots
+            .Where(root => root.Kind == kind)
+            .ToLookup(root => kind == TargetKind.Terraform ? root.Name : root.Path);
+        if (rootsByPath.Count == 0)
+        {
+            return [];
+        }
+
+        var templateArgument = Given(words, "-chdir", "-f", "-t", "--template-file", "--template-body").FirstOrDefault()
             ?? (words is ["sam", ..] ? "template.yaml" : null);
-        return all.Count == 0 ? []
-            : CloudRoot.Locate(named, script.Path, [.. all.Select(same => same.Key)]) is { } path ? all[path]
-            : all.Count == 1 ? all.First()
-            : [];
+        if (CloudRoot.Locate(templateArgument, script.Path, [.. rootsByPath.Select(group => group.Key)]) is { } path)
+        {
+            return rootsByPath[path];
+        }
+
+        return rootsByPath.Count == 1 ? rootsByPath.First() : [];
     }
 }

@@ -6,7 +6,7 @@ using Spof.Manifests.Clouds.Terraform;
 
 namespace Spof.Manifests.Clouds;
 
-/// <summary>Modules of public registries that the catalogue knows by their inputs.</summary>
+/// <summary>Provides built-in models of well-known modules from the public Terraform and Bicep registries.</summary>
 internal static partial class PublicModules
 {
     private static readonly Lazy<HclBlock> Terraform = new(() => ResourceCatalogue.Parse("modules.hcl"));
@@ -22,7 +22,7 @@ internal static partial class PublicModules
         ]
     );
 
-    /// <summary>Null for a module that is not known.</summary>
+    /// <summary>Returns the model of the module with the specified source, or null if there is none.</summary>
     public static HclBlock? OfTerraform(string source) =>
         Terraform.Value.Blocks.Find(module => IsOneOf(Host().Replace(source, ""), module.Labels));
 
@@ -30,7 +30,7 @@ internal static partial class PublicModules
     public static ArmTemplate? OfBicep(string source) =>
         source.Split(':') is ["br/public", var name, _] ? Bicep.Value.Find(module => IsOneOf(name, module.Names)).Template : null;
 
-    /// <summary>The source of a module without host, credentials and query.</summary>
+    /// <summary>Formats a module source for display, without its host, credentials and query string.</summary>
     public static string Shown(string source) => Spof.Text.Redaction.Text(Host().Replace(source, "").Split('?')[0]);
 
     private static bool IsOneOf(string name, IEnumerable<string> patterns) =>

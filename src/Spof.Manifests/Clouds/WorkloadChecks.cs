@@ -6,7 +6,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds;
 
-/// <summary>The checks of the catalogue for workloads of Kubernetes and Compose, where the user asks for them.</summary>
+/// <summary>Runs the catalog checks on Kubernetes and Compose workloads, if the user has enabled them.</summary>
 internal static class WorkloadChecks
 {
     public static WorkloadDeclaration OfKubernetes(
@@ -15,25 +15,26 @@ internal static class WorkloadChecks
         YamlNode pod,
         ObjectSet objects,
         ManifestReading reading
-    ) =>
-        !reading.ChecksWorkloads
-            ? workload
-            : Check(
-                "Kubernetes",
-                workload,
-                source,
-                reading,
-                ("pod", YamlConversion.Plain.ToValue(pod)),
-                ("is_replicated", workload.Instances.Min > 1),
-                ("has_budget", workload.DisruptionBudget is not null),
-                ("is_scaled", workload.Instances.Max > workload.Instances.Min),
-                (
-                    "has_headless_service",
-                    objects
-                        .Find("Service", workload.Scope, source.Find("spec", "serviceName")?.Text ?? "")
-                        ?.Spec?["clusterIP"]?.Text == "None"
-                )
-            );
+    )
+    {
+        if (!reading.ChecksWorkloads)
+        {
+            return workload;
+        }
+
+        var service = objects.Find("Service", workload.Scope, source.Find("spec", "serviceName")?.Text ?? "");
+        return Check(
+            "Kubernetes",
+            workload,
+            source,
+            reading,
+            ("pod", YamlConversion.Plain.ToValue(pod)),
+            ("is_replicated", workload.Instances.Min > 1),
+            ("has_budget", workload.DisruptionBudget is not null),
+            ("is_scaled", workload.Instances.Max > workload.Instances.Min),
+            ("has_headless_service", service?.Spec?["clusterIP"]?.Text == "None")
+        );
+    }
 
     public static WorkloadDeclaration OfCompose(WorkloadDeclaration workload, YamlNode service, ManifestReading reading) =>
         reading.ChecksWorkloads && workload.Role == WorkloadRole.Service
@@ -58,16 +59,11 @@ internal static class WorkloadChecks
             Operands.Merge([YamlConversion.Plain.ToValue(source), Value.MapOf(facts)])
         );
         evaluation.Try(null, () =>
-            workload = workload with
-            {
-                Checks =
-                [
-                    .. new CloudRedundancy(new ResourceIndex([resource], evaluation).All[0], evaluation.Symbols).Checks.Select(
-                        check => check with { RuleId = ConceptCheck.WorkloadRule }
-                    ),
-                ],
-            }
-        );
+        {
+            var catalogResource = new ResourceIndex([resource], evaluation).All[0];
+            var checks = new CloudRedundancy(catalogResource, evaluation.Symbols).Checks;
+            workload = workload with { Checks = [.. checks.Select(check => check with { RuleId = ConceptCheck.WorkloadRule })] };
+        });
         reading.AddGaps(evaluation.Gaps);
         return workload;
     }

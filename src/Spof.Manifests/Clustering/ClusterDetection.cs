@@ -2,12 +2,12 @@ using Spof.Manifests.Containers;
 
 namespace Spof.Manifests.Clustering;
 
-/// <summary>What clustering says of a workload.</summary>
-/// <param name="Replication">How its copies relate, and which workloads are members with it.</param>
-/// <param name="Unknown">What stays open about the copies of the data; null for nothing.</param>
+/// <summary>Represents the membership of a workload in a cluster.</summary>
+/// <param name="Replication">The replication style and the member workloads.</param>
+/// <param name="Unknown">The unresolved question about data replication, or null if there is none.</param>
 internal sealed record ClusterMembership(ReplicationDeclaration Replication, Unknown? Unknown)
 {
-    /// <summary>The workload with what its membership says.</summary>
+    /// <summary>Returns a copy of a workload with this membership's replication and unknown added.</summary>
     public WorkloadDeclaration Complete(WorkloadDeclaration workload) =>
         workload with
         {
@@ -17,12 +17,12 @@ internal sealed record ClusterMembership(ReplicationDeclaration Replication, Unk
 }
 
 /// <summary>
-/// Finds the members of clusters by what the technologies are told: instances of one workload, and workloads that are members together,
-/// each of which lists all.
+/// Detects clusters from the configuration of their members. A cluster consists of the instances of one workload or of several
+/// workloads, each of which then lists all members.
 /// </summary>
 internal sealed class ClusterDetection
 {
-    /// <summary>Places that show a cluster; more would say the same.</summary>
+    /// <summary>The maximum number of evidence locations per cluster. More would be redundant.</summary>
     private const int MaxEvidence = 8;
 
     private readonly IReadOnlyList<ContainerView> _marked;
@@ -40,9 +40,10 @@ internal sealed class ClusterDetection
         _sentinels = [.. containers.Where(Sentinels.IsSentinel)];
     }
 
-    /// <param name="containers">The containers of a target that run all the time.</param>
-    /// <param name="hosts">Names of the target.</param>
-    /// <returns>Memberships by workload id.</returns>
+    /// <summary>Finds the cluster membership of each workload in a target.</summary>
+    /// <param name="containers">The long-running containers of the target.</param>
+    /// <param name="hosts">The host names of the target.</param>
+    /// <returns>The memberships by workload ID.</returns>
     public static Dictionary<string, ClusterMembership> Find(IReadOnlyList<ContainerView> containers, HostNames hosts)
     {
         var detection = new ClusterDetection(containers, hosts);
@@ -72,10 +73,12 @@ internal sealed class ClusterDetection
             var ids = members.ToImmutableArray();
             var evidence = told.Where(t => members.Contains(t.Container.WorkloadId)).ToList();
             var isPartedOnly = evidence.Exists(e => mark.ReplicaVariables.Any(v => e.Container.ValueOf(v) == "0"));
+            var style = isPartedOnly ? ReplicationStyle.Sharded : mark.Style;
+            var failover = isPartedOnly ? Failover.None : mark.Failover;
             var replication = new ReplicationDeclaration
             {
-                Style = isPartedOnly ? ReplicationStyle.Sharded : mark.Style,
-                Failover = isPartedOnly ? Failover.None : mark.Failover,
+                Style = style,
+                Failover = failover,
                 Members = ids,
                 Destinations =
                 [
@@ -108,7 +111,9 @@ internal sealed class ClusterDetection
         }
     }
 
-    /// <summary>Ids of the workloads that are members together, sorted; a workload alone where several instances of it are.</summary>
+    /// <summary>
+    /// Returns the workload IDs of each cluster. One workload is a cluster only if it may have several instances.
+    /// </summary>
     private IEnumerable<SortedSet<string>> MemberSets(ClusterMark mark, List<ToldBy> told)
     {
         var sets = new Dictionary<string, SortedSet<string>>(StringComparer.Ordinal);
@@ -124,12 +129,11 @@ internal sealed class ClusterDetection
             if (mark.Meaning != MarkMeaning.Shared)
             {
                 var hosts = HostList.Hosts(value).Take(mark.Meaning == MarkMeaning.Primary ? 1 : int.MaxValue);
-                foreach (
-                    var member in hosts
-                        .Select(h => _hosts.Workload(container.Scope, h))
-                        .OfType<string>()
-                        .Where(id => _byWorkload[id].Any(container.SharesImageWith))
-                )
+                var peerIds = hosts
+                    .Select(host => _hosts.Workload(container.Scope, host))
+                    .OfType<string>()
+                    .Where(id => _byWorkload[id].Any(container.SharesImageWith));
+                foreach (var member in peerIds)
                 {
                     Join(container.WorkloadId, member);
                 }
@@ -167,10 +171,10 @@ internal sealed class ClusterDetection
                 .Distinct(),
         ];
 
-    /// <summary>A container that carries a mark.</summary>
+    /// <summary>Represents a cluster indicator that was found in a container.</summary>
     /// <param name="Container">The container.</param>
-    /// <param name="Value">What the mark says; null when it is not known.</param>
-    /// <param name="At">Where it stands.</param>
+    /// <param name="Value">The value of the variable or option, or null if it is unknown.</param>
+    /// <param name="At">The location of the indicator.</param>
     private sealed record ToldBy(ContainerView Container, string? Value, Evidence At)
     {
         public static ToldBy? Find(ClusterMark mark, ContainerView container)

@@ -2,45 +2,46 @@ using Spof.Manifests.Containers;
 
 namespace Spof.Manifests.Clustering;
 
-/// <summary>What the value of a mark says.</summary>
+/// <summary>Specifies how the value of a cluster indicator is interpreted.</summary>
 internal enum MarkMeaning
 {
-    /// <summary>It lists members, or a name behind which they are.</summary>
+    /// <summary>The value lists the members, or a host name that resolves to them.</summary>
     Members,
 
-    /// <summary>It is the same for all members: the name of the cluster, or only that there is one.</summary>
+    /// <summary>The value is the same for all members, such as the cluster name or a flag that enables clustering.</summary>
     Shared,
 
-    /// <summary>It names the primary that this copy follows.</summary>
+    /// <summary>The value names the primary that this replica follows.</summary>
     Primary,
 }
 
-/// <summary>Variables, options and configuration by which the instances of a store join one cluster.</summary>
+/// <summary>Describes the variables, options and configuration that show that a data store runs as a cluster.</summary>
 /// <param name="Products">
-/// Words, one of which the image must hold where nothing else shows a member: programs name the same variables to reach the store.
+/// Keywords, one of which the image name must contain unless there is other evidence of membership. Client applications use the
+/// same variables to connect to the store.
 /// </param>
-/// <param name="Meaning">What the value says.</param>
-/// <param name="Style">How the copies relate.</param>
-/// <param name="Failover">How one takes over from another.</param>
+/// <param name="Meaning">The way the value is interpreted.</param>
+/// <param name="Style">The replication style of the cluster.</param>
+/// <param name="Failover">The failover behavior of the cluster.</param>
 internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, ReplicationStyle Style, Failover Failover)
 {
     public string[] Variables { get; init; } = [];
 
     public string[] Options { get; init; } = [];
 
-    /// <summary>Text of a configuration file that says the same.</summary>
+    /// <summary>Gets the text that indicates clustering when it appears in a configuration file.</summary>
     public string? FileText { get; init; }
 
-    /// <summary>Variables that name the cluster.</summary>
+    /// <summary>Gets the environment variables that contain the cluster name.</summary>
     public string[] NameVariables { get; init; } = [];
 
-    /// <summary>Variables that state how many replicas a shard has; with none of them nothing takes over.</summary>
+    /// <summary>Gets the variables that set the number of replicas per shard. With zero replicas, there is no failover.</summary>
     public string[] ReplicaVariables { get; init; } = [];
 
-    /// <summary>Why copies of the data are not known from this alone; null when they are.</summary>
+    /// <summary>Gets the reason why this indicator does not determine data replication, or null if it does.</summary>
     public string? DataUnknown { get; init; }
 
-    /// <summary>All marks; of several that a container carries the first counts.</summary>
+    /// <summary>Gets all indicators. If a container matches several, the first one applies.</summary>
     public static ClusterMark[] All { get; } =
     [
         new(["etcd"], MarkMeaning.Members, ReplicationStyle.Quorum, Failover.Automatic)
@@ -116,14 +117,14 @@ internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, Repli
             Options = ["--replSet", "--replset"],
             NameVariables = ["MONGODB_REPLICA_SET_NAME", "MONGO_REPLICA_SET_NAME"],
         },
-        // Bitnami's image gives each shard one replica unless told otherwise (its redis-cluster-env.sh).
+        // Bitnami's image gives each shard one replica by default (see its redis-cluster-env.sh).
         new(["redis", "valkey"], MarkMeaning.Members, ReplicationStyle.Quorum, Failover.Automatic)
         {
             Variables = ["REDIS_NODES", "VALKEY_NODES"],
             ReplicaVariables = ["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"],
             DataUnknown = "shards are assigned to nodes when the cluster is created",
         },
-        // Whether shards have copies is decided when the cluster is created.
+        // The number of replicas per shard is chosen when the cluster is created.
         new(["redis", "valkey"], MarkMeaning.Shared, ReplicationStyle.Sharded, Failover.Unknown)
         {
             Options = ["--cluster-enabled"],
@@ -146,7 +147,7 @@ internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, Repli
         {
             Variables = ["REDIS_SENTINEL_HOST"],
         },
-        // Following alone is no failover; sentinels that watch a Redis primary make it automatic.
+        // Replication alone provides no automatic failover. It is automatic only if sentinels monitor the Redis primary.
         new(["redis", "valkey"], MarkMeaning.Primary, ReplicationStyle.PrimaryReplica, Failover.Manual)
         {
             Variables = ["REDIS_MASTER_HOST", "REDIS_REPLICA_OF"],
@@ -162,7 +163,7 @@ internal sealed record ClusterMark(string[] Products, MarkMeaning Meaning, Repli
         },
     ];
 
-    /// <summary>True for an image that is the store, and no program that only carries its name.</summary>
+    /// <summary>Returns whether a container runs the store itself, not an application with a similar image name.</summary>
     public bool IsOf(ContainerView container) =>
         container.Image is { } image
         && Array.Exists(Products, p => container.ImageName.Contains(p, StringComparison.OrdinalIgnoreCase))

@@ -2,7 +2,7 @@ using Spof.Manifests.Containers;
 
 namespace Spof.Manifests.Clustering;
 
-/// <summary>What a cluster asks who leads it.</summary>
+/// <summary>Finds the coordination services, such as etcd or ZooKeeper, that a cluster uses to elect its leader.</summary>
 internal static class Coordinators
 {
     private static readonly string[] Variables =
@@ -23,7 +23,7 @@ internal static class Coordinators
         "REDIS_SENTINEL_HOST",
     ];
 
-    /// <summary>Their hosts, each once.</summary>
+    /// <summary>Returns the distinct coordinator host names in the environment variables of the cluster members.</summary>
     public static IEnumerable<string> HostsOfCoordinators(IEnumerable<ContainerView> members) =>
         members
             .SelectMany(m => Variables.Select(m.ValueOf))

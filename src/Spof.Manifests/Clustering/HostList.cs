@@ -1,11 +1,11 @@
 namespace Spof.Manifests.Clustering;
 
-/// <summary>Takes the host names out of the ways in which cluster members are listed.</summary>
+/// <summary>Extracts host names from the formats in which clusters list their members.</summary>
 internal static class HostList
 {
     /// <summary>
-    /// Hosts of lists such as <c>n1=http://etcd1:2380,n2=…</c>, <c>server.1=zoo1:2888:3888;2181 …</c>, <c>1@kafka1:9093,…</c>,
-    /// <c>gcomm://a,b</c>, <c>'a:1','b:1'</c>, <c>rabbit@host</c>.
+    /// Returns the hosts in a list such as <c>n1=http://etcd1:2380,n2=…</c>, <c>server.1=zoo1:2888:3888;2181 …</c>,
+    /// <c>1@kafka1:9093,…</c>, <c>gcomm://a,b</c>, <c>'a:1','b:1'</c> or <c>rabbit@host</c>.
     /// </summary>
     public static List<string> Hosts(string text)
     {

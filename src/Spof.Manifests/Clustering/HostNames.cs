@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Clustering;
 
-/// <summary>Finds the workload behind a host name that stands for one alone.</summary>
+/// <summary>Resolves host names that refer to exactly one workload.</summary>
 internal sealed class HostNames
 {
     private readonly Dictionary<(string Scope, string Name), string> _workloads = [];
@@ -17,18 +17,23 @@ internal sealed class HostNames
         }
     }
 
-    /// <summary>Id of the workload; null when the name is not declared or several answer.</summary>
-    /// <param name="scope">Where a short name is looked up.</param>
-    /// <param name="host">The name.</param>
+    /// <summary>Returns the ID of the workload, or null if the host name is undeclared or refers to several workloads.</summary>
+    /// <param name="scope">The scope in which a short name is looked up.</param>
+    /// <param name="host">The host name.</param>
     public string? Workload(string scope, string host)
     {
         var name = host.ToLowerInvariant();
-        return _workloads.TryGetValue((scope, name), out var id) || _workloads.TryGetValue(("", name), out id) ? id
-            : IsPod(name) && name.IndexOf('.', StringComparison.Ordinal) is > 0 and var dot ? Workload(scope, name[(dot + 1)..])
+        if (_workloads.TryGetValue((scope, name), out var id) || _workloads.TryGetValue(("", name), out id))
+        {
+            return id;
+        }
+
+        return IsPod(name) && name.IndexOf('.', StringComparison.Ordinal) is > 0 and var dot
+            ? Workload(scope, name[(dot + 1)..])
             : null;
     }
 
-    /// <summary>True for the stable name of a pod of a StatefulSet, <c>redis-0.redis</c>.</summary>
+    /// <summary>Determines whether a host name is the stable name of a StatefulSet pod, such as <c>redis-0.redis</c>.</summary>
     private static bool IsPod(string name)
     {
         var pod = name.Split('.')[0];

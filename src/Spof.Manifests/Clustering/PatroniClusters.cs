@@ -3,14 +3,14 @@ using Spof.Manifests.Containers;
 namespace Spof.Manifests.Clustering;
 
 /// <summary>
-/// PostgreSQL under Patroni: workloads with the same scope (and the same Citus group) are one primary with its replicas, and a store
-/// for the leader key (etcd, ZooKeeper, Consul) must be up for a failover.
+/// Detects PostgreSQL clusters managed by Patroni. Workloads with the same scope and Citus group form one primary and its
+/// replicas. Failover requires the store that holds the leader key (etcd, ZooKeeper or Consul) to be available.
 /// </summary>
 internal static class PatroniClusters
 {
     private const string Group = "PATRONI_CITUS_GROUP";
 
-    /// <summary>First words of commands with which the image of Patroni runs something else.</summary>
+    /// <summary>The commands that make the Patroni image run a program other than PostgreSQL.</summary>
     private static readonly string[] OtherCommands = ["haproxy", "etcd", "confd", "vip-manager", "pgbouncer"];
 
     public static IEnumerable<(string Id, ClusterMembership Membership)> Find(IReadOnlyList<ContainerView> containers)
@@ -44,17 +44,22 @@ internal static class PatroniClusters
         }
     }
 
-    /// <summary>Members of the cluster that a container names by its scope without being one, such as its HAProxy; empty for Citus.</summary>
+    /// <summary>
+    /// Returns the members of the cluster whose scope is set on a non-member container, such as the cluster's HAProxy. Returns
+    /// nothing for Citus.
+    /// </summary>
     public static IEnumerable<ContainerView> Behind(IReadOnlyList<ContainerView> containers, ContainerView proxy) =>
         proxy.ValueOf(ScopeVariable(proxy)) is null || proxy.Variable(Group) is not null || IsMember(proxy)
             ? []
             : containers.Where(s => IsMember(s) && Key(s) == Key(proxy));
 
-    /// <summary>Name of the variable that holds the scope. Spilo writes the settings of Patroni from variables of its own.</summary>
+    /// <summary>
+    /// Returns the name of the variable that holds the scope. Spilo derives it from its own <c>SCOPE</c> variable.
+    /// </summary>
     public static string ScopeVariable(ContainerView container) =>
         IsSpilo(container) && container.Variable("SCOPE") is not null ? "SCOPE" : "PATRONI_SCOPE";
 
-    /// <summary>The label in which Patroni tells the role of its pod.</summary>
+    /// <summary>Returns the name of the pod label in which Patroni publishes the pod's role.</summary>
     public static string RoleLabel(ContainerView container) =>
         container.ValueOf("PATRONI_KUBERNETES_ROLE_LABEL")
         ?? (ScopeVariable(container) == "SCOPE" ? container.ValueOf("KUBERNETES_ROLE_LABEL") ?? "spilo-role" : "role");
@@ -67,7 +72,7 @@ internal static class PatroniClusters
 
     private static (string Scope, string Name) Key(ContainerView container)
     {
-        // A scope that is known only when the pod runs joins nothing but its own instances.
+        // If the scope is only known at run time, the cluster consists of this workload's own instances.
         var scope = container.ValueOf(ScopeVariable(container)) ?? container.WorkloadId;
         return (container.Scope, container.ValueOf(Group) is { Length: > 0 } group ? $"{scope}/{group}" : scope);
     }

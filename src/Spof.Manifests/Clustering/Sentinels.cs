@@ -2,7 +2,7 @@ using Spof.Manifests.Containers;
 
 namespace Spof.Manifests.Clustering;
 
-/// <summary>The sentinels of Redis, which promote a replica when its primary is lost.</summary>
+/// <summary>Detects Redis Sentinel containers, which promote a replica when the primary fails.</summary>
 internal static class Sentinels
 {
     private static readonly string[] PrimaryVariables = ["REDIS_MASTER_HOST", "SENTINEL_MONITOR_HOST"];
@@ -12,7 +12,10 @@ internal static class Sentinels
         || container.Runs("redis-sentinel")
         || container.Runs("--sentinel");
 
-    /// <summary>Host of the primary that a sentinel is told to watch; null when that stands in a file, where it is taken to watch the only one there is.</summary>
+    /// <summary>
+    /// Returns the host of the primary that a sentinel monitors, or null if it is configured in a file. In that case the sentinel
+    /// is assumed to monitor the only primary.
+    /// </summary>
     public static string? Watched(ContainerView sentinel) =>
         PrimaryVariables.Select(sentinel.ValueOf).Where(v => v is not null).SelectMany(v => HostList.Hosts(v!)).FirstOrDefault();
 }

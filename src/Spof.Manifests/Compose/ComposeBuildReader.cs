@@ -3,7 +3,7 @@ using Spof.Manifests.EnvFiles;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>Reads <c>build</c> and the Dockerfile that it names.</summary>
+/// <summary>Reads the <c>build</c> section of a Compose service and the Dockerfile that it references.</summary>
 internal static class ComposeBuildReader
 {
     public static ComposeImageBuild Read(YamlNode service, ComposeContext context, List<Unknown> unknowns)

@@ -4,8 +4,8 @@ using Spof.Manifests.Scanning;
 namespace Spof.Manifests.Compose;
 
 /// <summary>
-/// Which Compose files the scripts of the repository start, and how. Files of one folder that are started with one name of a project, or
-/// without any, share its network, whether one command names them or several do.
+/// Finds the commands in the repository's scripts that start Compose files. Files in one folder that are started under the same
+/// project name, or without one, share a network, even if separate commands start them.
 /// </summary>
 internal sealed class ComposeCommands
 {
@@ -34,18 +34,20 @@ internal sealed class ComposeCommands
         );
     }
 
-    /// <summary>The files of the command that lays this one over others, in its order; null when there is none.</summary>
+    /// <summary>
+    /// Returns the files, in order, of the command that merges this file last over others, or null if none does.
+    /// </summary>
     public IReadOnlyList<string>? EndingIn(string path) =>
         _commands.Value.Find(c => c.Files.Count > 1 && c.Files[^1] == path).Files;
 
-    /// <summary>Commands that lay files of several folders over each other, each list of files once.</summary>
+    /// <summary>Returns the distinct file lists of the commands that merge files from several folders.</summary>
     public IEnumerable<IReadOnlyList<string>> AcrossFolders() =>
         _commands
             .Value.Select(c => c.Files)
             .Where(f => f.Select(RootedPath.Folder).Distinct(StringComparer.Ordinal).Skip(1).Any())
             .DistinctBy(f => string.Join('\n', f));
 
-    /// <summary>True when scripts start both, under one name.</summary>
+    /// <summary>Determines whether scripts start both files under the same project name.</summary>
     public bool StartTogether(string one, string other) =>
         _projects.Value[one].Intersect(_projects.Value[other], StringComparer.Ordinal).Any();
 
@@ -66,14 +68,21 @@ internal sealed class ComposeCommands
             foreach (var command in ScriptCommands.CommandsInFile(script))
             {
                 var words = command.Text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-                if (
+                var isStartCommand =
                     Array.Exists(Programs, p => command.Text.StartsWith(p, StringComparison.Ordinal))
-                    && words.Any(w => w is "up" or "start" or "create" or "run" or "deploy")
-                    && Values(words, FileOptions).Select(v => Find(v, script.Folder, files)).OfType<string>().ToList()
-                        is { Count: > 0 } named
-                )
+                    && words.Any(w => w is "up" or "start" or "create" or "run" or "deploy");
+                if (!isStartCommand)
                 {
-                    yield return (Values(words, ProjectOptions).FirstOrDefault() ?? "", named);
+                    continue;
+                }
+
+                var composeFiles = Values(words, FileOptions)
+                    .Select(v => Find(v, script.Folder, files))
+                    .OfType<string>()
+                    .ToList();
+                if (composeFiles.Count > 0)
+                {
+                    yield return (Values(words, ProjectOptions).FirstOrDefault() ?? "", composeFiles);
                 }
             }
         }
@@ -83,19 +92,21 @@ internal sealed class ComposeCommands
     {
         for (var i = 0; i < words.Length; i++)
         {
-            var value =
-                options.Contains(words[i]) && i + 1 < words.Length ? words[++i]
-                : Array.Find(options, o => words[i].StartsWith(o + "=", StringComparison.Ordinal)) is { } option
-                    ? words[i][(option.Length + 1)..]
-                : null;
-            if (value is not null)
+            if (options.Contains(words[i]) && i + 1 < words.Length)
             {
-                yield return value.Trim('"', '\'');
+                yield return words[++i].Trim('"', '\'');
+            }
+            else if (Array.Find(options, o => words[i].StartsWith(o + "=", StringComparison.Ordinal)) is { } option)
+            {
+                yield return words[i][(option.Length + 1)..].Trim('"', '\'');
             }
         }
     }
 
-    /// <summary>The file that is meant, seen from the script, or from the root, where a build server stands; what a variable holds is taken for the script's own folder.</summary>
+    /// <summary>
+    /// Resolves a file argument against the script's folder, and then against the root, which is the working directory in CI. A
+    /// leading variable is assumed to hold the script's folder.
+    /// </summary>
     private static string? Find(string written, string folder, FileSet files)
     {
         var path =

@@ -2,7 +2,7 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>Knows a Compose file by what it says, whatever its name: <c>stack.yml</c>, <c>podman-compose.yml</c>, <c>run/apps.yml</c>.</summary>
+/// <summary>Recognizes Compose files by content, for names such as <c>stack.yml</c> or <c>podman-compose.yml</c>.</summary>
 internal static class ComposeContent
 {
     private static readonly string[] Sections =
@@ -18,7 +18,7 @@ internal static class ComposeContent
         "models",
     ];
 
-    /// <summary>What a file that is laid over another one sets, where it gives neither an image nor a build.</summary>
+    /// <summary>The service keys that an override file typically sets when it specifies neither an image nor a build.</summary>
     private static readonly string[] Additions =
     [
         "command",
@@ -46,14 +46,14 @@ internal static class ComposeContent
         "volumes",
     ];
 
-    /// <summary>What the services of other formats have, and those of Compose have not: those of azure.yaml.</summary>
+    /// <summary>The service keys of azure.yaml that Compose does not have.</summary>
     private static readonly string[] ForeignKeys = ["project", "host", "language"];
 
-    /// <summary>True for a key that Compose allows at the top of a file; it refuses all others.</summary>
+    /// <summary>Determines whether Compose allows a key at the top level of a file. Compose rejects all other keys.</summary>
     public static bool IsSection(string key) =>
         Sections.Contains(key, StringComparer.Ordinal) || key.StartsWith("x-", StringComparison.Ordinal);
 
-    /// <summary>True when <c>services</c> is a map in which something has an image or is built, or which only adds to such a map.</summary>
+    /// <summary>Determines whether a file has a service with an image or a build, or has only service overrides.</summary>
     public static bool IsCompose(ManifestFile file) =>
         TextLines.HasKey(file.Text, "services")
         && file.Yaml.Documents.FirstOrDefault() is YamlMapping root

@@ -5,7 +5,7 @@ using Spof.Text;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>What every part of a project's reading needs: its name, its variables, the scanned files, the list of gaps.</summary>
+/// <summary>Holds the state shared while a Compose project is read: its name, variables, scanned files and gaps.</summary>
 internal sealed class ComposeContext(ComposeGroup group, string project, ManifestReading reading)
 {
     private readonly HashSet<string> _told = new(StringComparer.Ordinal);
@@ -21,19 +21,19 @@ internal sealed class ComposeContext(ComposeGroup group, string project, Manifes
 
     public string Id(string service) => $"compose:{Project}/{service}";
 
-    /// <summary>A variable of the project as the file that a node stands in sees it.</summary>
+    /// <summary>Returns a project variable as seen from the file at the given position, or null if it is not set.</summary>
     public Variable? Variable(string name, SourcePosition at) => group.Variables.Find(name, RootedPath.Folder(at.Path));
 
-    /// <summary>The text of a scalar with its variables replaced; empty for every other node.</summary>
+    /// <summary>Returns the text of a scalar with its variables expanded, or empty text for any other node.</summary>
     public InterpolatedText Expand(YamlNode? node) =>
         node?.Text is { } text ? Interpolation.Expand(text, name => Variable(name, node.At)) : InterpolatedText.Literal("");
 
     /// <summary>
-    /// The path, relative to the scanned root, that a text means in the file that a node stands in; null when it leads out of the root.
+    /// Resolves a path written in the node's file to a path relative to the scanned root. Returns null if it is outside the root.
     /// </summary>
     public static string? Path(YamlNode node, string text) => RootedPath.Resolve(RootedPath.Folder(node.At.Path), text);
 
-    /// <summary>Notes a gap that many services may share, the first time only.</summary>
+    /// <summary>Reports a gap unless one with the same reason was already reported, for example for another service.</summary>
     public void GapOnce(SourcePosition at, string reason)
     {
         if (_told.Add(reason))
@@ -42,10 +42,10 @@ internal sealed class ComposeContext(ComposeGroup group, string project, Manifes
         }
     }
 
-    /// <summary>Notes a Dockerfile that is not there; all of one Compose file are told at once.</summary>
+    /// <summary>Records a missing Dockerfile for <see cref="TellMissingDockerfiles"/>.</summary>
     public void MissingDockerfile(SourcePosition at, string path) => _missingDockerfiles.Add((at, path));
 
-    /// <summary>Tells what was only collected while the services were read.</summary>
+    /// <summary>Reports the recorded missing Dockerfiles, as one gap per Compose file.</summary>
     public void TellMissingDockerfiles()
     {
         foreach (var file in _missingDockerfiles.GroupBy(m => m.At.Path, StringComparer.Ordinal))
@@ -65,9 +65,12 @@ internal sealed class ComposeContext(ComposeGroup group, string project, Manifes
 
     public static Evidence At(SourcePosition at, string text) => new(EvidenceLayer.Manifest, at, Redaction.Text(text));
 
-    /// <summary>The nodes of an attribute that takes one value or a list of them.</summary>
+    /// <summary>Returns the values of an attribute that accepts either a single value or a list.</summary>
     public static IEnumerable<YamlNode> Many(YamlNode? node) =>
-        node is null ? []
-        : node is YamlSequence ? node.Items
-        : [node];
+        node switch
+        {
+            null => [],
+            YamlSequence => node.Items,
+            _ => [node],
+        };
 }

@@ -1,9 +1,9 @@
 namespace Spof.Manifests.Compose;
 
-/// <summary>One or more Compose files laid over each other, with their includes and extensions resolved.</summary>
-/// <param name="Root">The merged document; every node knows the file it stands in.</param>
-/// <param name="Files">Files that were used, in the order of reading.</param>
-/// <param name="Definitions">Every place that defines a service, by service, in the order of reading.</param>
+/// <summary>Represents one or more merged Compose files, with <c>include</c> and <c>extends</c> resolved.</summary>
+/// <param name="Root">The merged document. Each node keeps the position in its original file.</param>
+/// <param name="Files">The files that were used, in reading order.</param>
+/// <param name="Definitions">The locations that define each service, by service name, in reading order.</param>
 internal sealed record ComposeDocument(
     YamlNode Root,
     IReadOnlyList<string> Files,
@@ -12,20 +12,20 @@ internal sealed record ComposeDocument(
 {
     public IReadOnlyList<YamlEntry> Services => Root["services"]?.Entries ?? [];
 
-    /// <summary>Names of services that have neither an image nor a build, so that Compose would refuse them.</summary>
+    /// <summary>Returns the names of the services that Compose would reject for having neither an image nor a build.</summary>
     public IEnumerable<string> Incomplete() =>
         Services
             .Where(s => s.Value["image"] is null && s.Value["provider"] is null && !IsBuilt(s.Value["build"]))
             .Select(s => s.Key);
 
-    /// <summary>Names of services that others need and that are not defined.</summary>
+    /// <summary>Returns the names of the services that other services require but that are not defined.</summary>
     public IEnumerable<string> Undefined()
     {
         var names = Services.Select(s => s.Key).ToHashSet(StringComparer.Ordinal);
         return Services.SelectMany(s => Needs(s.Value)).Where(n => !names.Contains(n)).Distinct(StringComparer.Ordinal);
     }
 
-    /// <summary>A build with arguments alone only adds to the build of another file.</summary>
+    /// <summary>Determines whether a build stands alone. A build with only arguments extends the build of another file.</summary>
     private static bool IsBuilt(YamlNode? build) =>
         build is not null
         && (build is not YamlMapping || (build["context"] ?? build["dockerfile"] ?? build["dockerfile_inline"]) is not null);

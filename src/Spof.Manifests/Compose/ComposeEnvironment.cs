@@ -2,7 +2,7 @@ using Spof.Manifests.EnvFiles;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>The environment of a container: variables of the image, then of env files, then of the service; a later one wins.</summary>
+/// <summary>Represents a container's environment, merged from the image, env files and the service. Later values win.</summary>
 internal sealed class ComposeEnvironment
 {
     private readonly List<string> _order = [];
@@ -133,7 +133,7 @@ internal sealed class ComposeEnvironment
             return SettingFactory.Create(name, entry.Value.Text, entry.At);
         }
 
-        // "Server=db;Password=${PW}" tells its host although a part of it is not known.
+        // The host in "Server=db;Password=${PW}" is known even though part of the value is not.
         var partial = SettingFactory.Create(name, entry.Value.Text, entry.At);
         var areHostsKnown =
             !partial.Endpoints.IsEmpty && partial.Endpoints.All(e => e.Host.AsSpan().IndexOfAny('$', '{', '}') < 0);
@@ -141,7 +141,8 @@ internal sealed class ComposeEnvironment
     }
 }
 
-/// <param name="Value">The value; raw.</param>
-/// <param name="At">Where it stands, place of use first; the texts hold names only.</param>
-/// <param name="IsFromList">True when it came with an env file.</param>
+/// <summary>Represents the value of one environment variable of a Compose service.</summary>
+/// <param name="Value">The unredacted value.</param>
+/// <param name="At">The locations of the value, starting with the point of use. The evidence contains names only.</param>
+/// <param name="IsFromList">Whether the variable comes from an env file.</param>
 internal sealed record EnvironmentEntry(InterpolatedText Value, ImmutableArray<Evidence> At, bool IsFromList);

@@ -2,7 +2,7 @@ using Spof.Manifests.Proxies;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>What callers outside of the host can reach: ports published on an address other than loopback.</summary>
+/// <summary>Finds the ports that are reachable from outside the host, which are those not bound to loopback.</summary>
 internal static class ComposeExposures
 {
     public static IEnumerable<ExposureDeclaration> ExposuresOfService(ComposeService service, ProxyRoutes proxy)
@@ -26,7 +26,7 @@ internal static class ComposeExposures
         }
     }
 
-    /// <summary>Ports whose address on the host a variable hides.</summary>
+    /// <summary>Returns an unknown for each port whose host address depends on an unresolved variable.</summary>
     public static IEnumerable<Unknown> Unknowns(ComposeService service) =>
         service
             .Ports.Where(p => p.IsLoopback is null)

@@ -2,10 +2,10 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>Says why a file with the name of a Compose file cannot be used as one.</summary>
+/// <summary>Determines why a file that is named like a Compose file cannot be used as one.</summary>
 internal static class ComposeFaults
 {
-    /// <summary>The gap to list in place of the file; null when it defines services or includes files that do.</summary>
+    /// <summary>Returns the gap to report for the file, or null if it defines services or includes other files.</summary>
     public static Gap? FaultInFile(ManifestFile file)
     {
         if (file.Yaml.Documents.FirstOrDefault() is not { } root)
@@ -36,10 +36,15 @@ internal static class ComposeFaults
         return root["include"] is YamlSequence ? null : WithoutServices(file, root);
     }
 
-    private static Gap? Broken(ManifestFile file) =>
-        file.Yaml.Break is not { } broken ? null
-        : TemplateMarkup.HasControlLine(file.Text) ? UnreadFormat.ComposeTemplate.ToGap(file.Start, 1)
-        : broken.ToGap();
+    private static Gap? Broken(ManifestFile file)
+    {
+        if (file.Yaml.Break is not { } syntaxError)
+        {
+            return null;
+        }
+
+        return TemplateMarkup.HasControlLine(file.Text) ? UnreadFormat.ComposeTemplate.ToGap(file.Start, 1) : syntaxError.ToGap();
+    }
 
     private static Gap WithoutServices(ManifestFile file, YamlNode root)
     {
@@ -53,7 +58,7 @@ internal static class ComposeFaults
             return new Gap(file.Start, "Compose: version 1 files (without 'services') are not read") { Deploys = "Compose" };
         }
 
-        // A part that only adds volumes or networks to another file, or a workflow that is named after what it starts.
+        // The file either only adds volumes or networks to another file, or is a CI workflow that is named after Compose.
         return root.Entries.All(e => ComposeContent.IsSection(e.Key))
             ? new Gap(file.Start, "Compose: not used, because the file defines no services")
             : new Gap(file.Start, "Compose: not read, because the file is named like a Compose file but has no 'services'");

@@ -1,14 +1,14 @@
 namespace Spof.Manifests.Compose;
 
-/// <summary>What the name of a Compose file says about its part.</summary>
-/// <param name="Variant">Null for the files that Compose loads by itself; else what stands after the stem, such as "prod".</param>
-/// <param name="IsOverride">True for a file that is laid over the one of the same variant.</param>
-/// <param name="Rank">Which of several base files Compose takes: the lowest.</param>
+/// <summary>Represents the role of a Compose file, as derived from its name.</summary>
+/// <param name="Variant">The suffix of the name, such as "prod", or null for the files that Compose loads by default.</param>
+/// <param name="IsOverride">Whether the file overrides the file of the same variant.</param>
+/// <param name="Rank">The precedence among base files. Compose uses the file with the lowest rank.</param>
 internal readonly record struct ComposeFileName(string? Variant, bool IsOverride, int Rank)
 {
     private const string Override = "override";
 
-    /// <summary>The same for a file that only its content shows to be one of Compose: the stem of its name is the variant.</summary>
+    /// <summary>Parses the name of a file that was recognized by content. The name without extension is the variant.</summary>
     public static ComposeFileName OfContent(string fileName)
     {
         var stem = fileName[..fileName.LastIndexOf('.')];
@@ -17,15 +17,20 @@ internal readonly record struct ComposeFileName(string? Variant, bool IsOverride
             : new ComposeFileName(stem, false, 0);
     }
 
-    /// <summary>The parts of a file name, or null when it is none of a Compose file.</summary>
+    /// <summary>Parses a file name. Returns null if it does not follow the Compose naming convention.</summary>
     public static ComposeFileName? Parse(string fileName)
     {
         var name = fileName.AsSpan();
-        var extension =
-            name.EndsWith(".yaml", StringComparison.OrdinalIgnoreCase) ? 5
-            : name.EndsWith(".yml", StringComparison.OrdinalIgnoreCase) ? 4
-            : 0;
-        if (extension == 0)
+        int extension;
+        if (name.EndsWith(".yaml", StringComparison.OrdinalIgnoreCase))
+        {
+            extension = ".yaml".Length;
+        }
+        else if (name.EndsWith(".yml", StringComparison.OrdinalIgnoreCase))
+        {
+            extension = ".yml".Length;
+        }
+        else
         {
             return null;
         }
@@ -45,8 +50,16 @@ internal readonly record struct ComposeFileName(string? Variant, bool IsOverride
             return null;
         }
 
-        // compose.yaml, compose.yml, docker-compose.yml, docker-compose.yaml: the order in which Compose looks for them
-        var rank = prefix == "compose".Length ? (extension == 5 ? 0 : 1) : (extension == 4 ? 2 : 3);
+        // Compose looks for files in this order: compose.yaml, compose.yml, docker-compose.yml, docker-compose.yaml.
+        var hasShortPrefix = prefix == "compose".Length;
+        var hasYamlExtension = extension == ".yaml".Length;
+        var rank = (hasShortPrefix, hasYamlExtension) switch
+        {
+            (true, true) => 0,
+            (true, false) => 1,
+            (false, false) => 2,
+            (false, true) => 3,
+        };
         var rest = stem[prefix..];
         if (rest.IsEmpty)
         {

@@ -3,7 +3,7 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>Compose files: every group of files that are started together is one target.</summary>
+/// <summary>Reads Compose files. Each group of files that are started together becomes one deployment target.</summary>
 internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) : IManifestFormat
 {
     public const string FormatName = "compose";
@@ -12,7 +12,7 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
 
     public bool IsCandidate(string path) => FileNames.IsYaml(path) && !Kubernetes.Kustomize.KustomizeBuild.IsKustomization(path);
 
-    // Kubernetes is asked before; what is left under the name of a Compose file is one, also when broken.
+    // The Kubernetes format claims files first. Any remaining file with a Compose name is claimed here, even if it is invalid.
     public bool Claims(ManifestFile file) => ComposeFileName.Parse(file.Name) is not null || ComposeContent.IsCompose(file);
 
     public void Read(IReadOnlyList<ManifestFile> claimed, ManifestReading reading)

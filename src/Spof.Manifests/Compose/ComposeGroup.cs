@@ -1,10 +1,10 @@
 namespace Spof.Manifests.Compose;
 
-/// <summary>Compose files that are started together.</summary>
-/// <param name="Folder">Folder of the first file, relative to the scanned root.</param>
-/// <param name="Variant">Null for what <c>docker compose up</c> starts; else the variant, such as "prod".</param>
-/// <param name="Files">The files, base first.</param>
-/// <param name="Document">What they give together.</param>
+/// <summary>Represents Compose files that are started together.</summary>
+/// <param name="Folder">The folder of the first file, relative to the scanned root.</param>
+/// <param name="Variant">The variant, such as "prod", or null for the files that <c>docker compose up</c> starts.</param>
+/// <param name="Files">The file paths, starting with the base file.</param>
+/// <param name="Document">The merged content of the files.</param>
 internal sealed record ComposeGroup(string Folder, string? Variant, IReadOnlyList<string> Files, ComposeDocument Document)
 {
     /// <summary>The variables that the files may use.</summary>

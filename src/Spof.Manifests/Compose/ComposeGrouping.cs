@@ -3,12 +3,12 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>
-/// Puts Compose files into groups that are started together. The base file of a folder and its override are one group, or the files that
-/// COMPOSE_FILE names in their place; what they call in another file of the folder belongs to them. Any other file of the folder is a
-/// variant: alone when it is complete, laid over the base file when it needs it, and no group when it is incomplete even so. What is left
-/// out is told as a gap.
-/// </summary>
+/// <summary>Groups Compose files that are started together.</summary>
+/// <remarks>
+/// A folder's base file and its override, or the files listed in COMPOSE_FILE, form one group, together with the files in the
+/// folder whose services they call. Every other file is a variant. A variant forms its own group if it is complete and is merged
+/// over the base file otherwise. If it is still incomplete, it is skipped and reported as a gap.
+/// </remarks>
 internal sealed class ComposeGrouping(ManifestReading reading)
 {
     private readonly ComposeCommands _commands = new(reading.Files);
@@ -30,12 +30,15 @@ internal sealed class ComposeGrouping(ManifestReading reading)
             );
         }
 
-        // A file that another one includes or extends is a part of that project.
+        // A file that another file includes or extends belongs to that file's project.
         groups.RemoveAll(g => _consumed.Contains(g.Files[^1]) || _consumed.Contains(g.Files[0]));
         return [.. across, .. groups];
     }
 
-    /// <summary>What single commands put together from several folders. The first file names the project; further commands with it are variants.</summary>
+    /// <summary>
+    /// Creates groups for commands that merge files from several folders. The first file determines the project. Further commands
+    /// for the same folder become variants.
+    /// </summary>
     private List<ComposeGroup> AcrossFolders()
     {
         var groups = new List<ComposeGroup>();
@@ -105,9 +108,14 @@ internal sealed class ComposeGrouping(ManifestReading reading)
             Variant(folder, piece, below, groups);
         }
 
+        ReportOrphanedOverrides(files);
+    }
+
+    private void ReportOrphanedOverrides(List<(ManifestFile File, ComposeFileName Name)> files)
+    {
         var variants = files.Where(f => !f.Name.IsOverride).Select(f => f.Name.Variant).ToHashSet();
-        var lone = files.Where(f => f.Name is { Variant: not null, IsOverride: true } && !variants.Contains(f.Name.Variant));
-        foreach (var (file, name) in lone)
+        var orphans = files.Where(f => f.Name is { Variant: not null, IsOverride: true } && !variants.Contains(f.Name.Variant));
+        foreach (var (file, name) in orphans)
         {
             reading.AddGap(
                 new Gap(
@@ -120,10 +128,10 @@ internal sealed class ComposeGrouping(ManifestReading reading)
     }
 
     /// <summary>
-    /// Where Compose loads no file by itself, the first one with what belongs to it is what is started. It stands for the folder when all
-    /// other files are alternatives of it.
+    /// Adds the groups of a folder that has no default Compose file. The main group is the first file that has related files, or
+    /// for which all other files are alternatives.
     /// </summary>
-    /// <returns>Its files; none when no file stands for the folder.</returns>
+    /// <returns>The files of the main group, or an empty list if there is no main group.</returns>
     private IReadOnlyList<string> Main(string folder, List<ComposePiece> pieces, List<ComposeGroup> groups)
     {
         IReadOnlyList<string> main = [];
@@ -167,7 +175,7 @@ internal sealed class ComposeGrouping(ManifestReading reading)
     private ComposePiece Piece(string folder, ComposeFileName name, IReadOnlyList<string> paths) =>
         new(name, paths, Load(folder, name.Variant, paths, report: false).Document);
 
-    /// <summary>The files that COMPOSE_FILE names beside them; none when it is not set, or names what is not there.</summary>
+    /// <summary>Returns the files listed in COMPOSE_FILE, or an empty list if it is unset or lists a missing file.</summary>
     private List<string> StatedFiles(string folder)
     {
         var variables = new ComposeVariables(reading);

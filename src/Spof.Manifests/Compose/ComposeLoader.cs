@@ -5,7 +5,7 @@ using Spof.Text;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>Loads the files of one Compose project: lays them over each other and follows <c>include</c> and <c>extends</c>.</summary>
+/// <summary>Loads and merges the files of one Compose project, following <c>include</c> and <c>extends</c>.</summary>
 internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables variables, Action<Gap> gap)
 {
     private const int MaxDepth = 32;
@@ -15,7 +15,7 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
     private readonly Dictionary<string, List<SourcePosition>> _definitions = new(StringComparer.Ordinal);
     private int _includes;
 
-    /// <summary>Files that were reached by include or extends.</summary>
+    /// <summary>The files that were loaded through <c>include</c> or <c>extends</c>.</summary>
     public HashSet<string> Consumed { get; } = new(StringComparer.Ordinal);
 
     public ComposeDocument Load(IReadOnlyList<string> paths)
@@ -192,7 +192,7 @@ internal sealed class ComposeLoader(ManifestReading reading, ComposeVariables va
         return ComposeMerge.Services(Extended(baseName, lower, basePath, open), service);
     }
 
-    /// <summary>The file of the scanned tree that a path means; null, with a gap, when there is none.</summary>
+    /// <summary>Resolves a path to a scanned file. Reports a gap and returns null if there is no such file.</summary>
     private string? Path(YamlNode node, string folder, string what)
     {
         var text = Expand(node);

@@ -1,12 +1,12 @@
 namespace Spof.Manifests.Compose;
 
 /// <summary>
-/// Lays one Compose document over another by the rules of the Compose specification: maps are merged by key, lists are joined,
-/// commands and single values are replaced, and the tags <c>!reset</c> and <c>!override</c> remove and replace.
+/// Merges Compose documents as the Compose specification describes. Maps are merged by key, lists are concatenated, and commands
+/// and scalars are replaced. The <c>!reset</c> tag removes a value and the <c>!override</c> tag replaces it.
 /// </summary>
 internal static class ComposeMerge
 {
-    /// <summary>Attributes of a service whose list form is a map.</summary>
+    /// <summary>The service attributes that can be written as a map or as a list of <c>KEY=value</c> items.</summary>
     private static readonly HashSet<string> KeyedByEquals = new(StringComparer.Ordinal)
     {
         "environment",
@@ -30,13 +30,13 @@ internal static class ComposeMerge
         "label_file",
     };
 
-    /// <summary>Lays a whole document over another one.</summary>
+    /// <summary>Merges an overriding document into a base document.</summary>
     public static YamlNode Documents(YamlNode lower, YamlNode upper) => Maps(lower, upper, Level.Document) ?? lower;
 
-    /// <summary>Lays a service over the one that it extends or that an earlier file defines.</summary>
+    /// <summary>Merges a service into the service that it extends or that an earlier file defines.</summary>
     public static YamlNode Services(YamlNode lower, YamlNode upper) => Maps(lower, upper, Level.Service) ?? lower;
 
-    /// <summary>A list of <c>KEY=value</c> as a map; a map as it is. A bare key has the null value.</summary>
+    /// <summary>Converts a list of <c>KEY=value</c> items to a map; a bare key maps to null. Other nodes are unchanged.</summary>
     public static YamlNode KeyedList(YamlNode node, char separator = '=')
     {
         if (node is not YamlSequence)
@@ -71,10 +71,10 @@ internal static class ComposeMerge
         return Map(node.At, entries);
     }
 
-    /// <summary>A list of names as a map of names to nothing; a map as it is.</summary>
+    /// <summary>Converts a list of names to a map with null values. Other nodes are returned unchanged.</summary>
     public static YamlNode NamedList(YamlNode node) => node is YamlSequence ? KeyedList(node, '\0') : node;
 
-    /// <summary>The short form of a build, its context, as a map.</summary>
+    /// <summary>Converts the short syntax of <c>build</c>, which is only the context path, to a map.</summary>
     public static YamlNode Build(YamlNode node) =>
         node is YamlScalar { IsNull: false } ? Map(node.At, [new YamlEntry("context", node.At, node)]) : node;
 
@@ -198,11 +198,13 @@ internal static class ComposeMerge
         return Maps(lower, upper, Level.Inner);
     }
 
-    /// <summary>Extra hosts as a map; the list form separates name and address by '=' or ':'.</summary>
+    /// <summary>
+    /// Converts <c>extra_hosts</c> to a map. In the list syntax, '=' or ':' separates the name from the address.
+    /// </summary>
     public static YamlNode ExtraHosts(YamlNode node) =>
         node is YamlSequence && !node.Items.Any(i => i.Text?.Contains('=') == true) ? KeyedList(node, ':') : KeyedList(node);
 
-    /// <summary>The node without what its own tags remove; null when all of it is removed.</summary>
+    /// <summary>Returns the node without the entries tagged <c>!reset</c>, or null if the node itself has that tag.</summary>
     private static YamlNode? Cleaned(YamlNode node)
     {
         if (node.Tag == "!reset")

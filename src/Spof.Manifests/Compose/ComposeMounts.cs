@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Compose;
 
-/// <summary>Reads volumes, tmpfs, configs and secrets of a service; a later mount of the same path replaces an earlier one.</summary>
+/// <summary>Reads the volumes, tmpfs mounts, configs and secrets of a service. The last mount of a path wins.</summary>
 internal sealed class ComposeMounts(ComposeContext context)
 {
     private static readonly string[] ConfigurationExtensions =
@@ -123,7 +123,7 @@ internal sealed class ComposeMounts(ComposeContext context)
     private void Bind(YamlNode node, string source, string target, bool isReadOnly)
     {
         var path = source.Contains('$') ? null : ComposeContext.Path(node, source);
-        // What is part of the repository is no data that the service writes.
+        // Files that are checked into the repository are configuration, not data that the service writes.
         var isConfiguration =
             isReadOnly
             || source.EndsWith(".sock", StringComparison.Ordinal)
@@ -189,7 +189,7 @@ internal sealed class ComposeMounts(ComposeContext context)
         || source.Contains('/')
         || (source.Length == 2 && source[1] == ':');
 
-    /// <summary>Source, target and mode; the colon of a drive letter and of a variable's default does not cut.</summary>
+    /// <summary>Splits a volume into source, target and mode, ignoring colons in drive letters and variable defaults.</summary>
     private static List<string> Parts(string text)
     {
         var parts = new List<string>();

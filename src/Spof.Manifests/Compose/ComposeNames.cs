@@ -3,7 +3,7 @@ using Spof.Text;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>The host names of a project: services, container names, aliases, links, extra hosts.</summary>
+/// <summary>Reads the host names of a project: service names, container names, aliases, links and extra hosts.</summary>
 internal static class ComposeNames
 {
     public static ImmutableArray<NameDeclaration> NamesOfServices(IReadOnlyList<ComposeService> services, ComposeContext context)
@@ -39,7 +39,7 @@ internal static class ComposeNames
             );
         }
 
-        // An alias that several services carry is answered by any of them.
+        // An alias that several services share resolves to any of them.
         foreach (var (name, carriers) in owners.Where(o => o.Value.Count > 1 && !serviceNames.Contains(o.Key)))
         {
             names.Add(
@@ -67,7 +67,10 @@ internal static class ComposeNames
         }
     }
 
-    /// <summary>Names that <c>links</c> give; they hold in one container only, which is told where they hide a service.</summary>
+    /// <summary>
+    /// Adds the aliases that <c>links</c> defines. An alias applies to one container only, so one that hides a service is
+    /// reported as a gap instead.
+    /// </summary>
     private static void Links(IReadOnlyList<ComposeService> services, ComposeContext context, Action<string, ComposeService> own)
     {
         var byName = services.ToDictionary(s => s.Name, StringComparer.Ordinal);

@@ -1,11 +1,11 @@
 namespace Spof.Manifests.Compose;
 
-/// <summary>A Compose file, with what overrides it, that could be started by itself.</summary>
+/// <summary>Represents a Compose file and its override, which may be started alone or together with other files.</summary>
 internal sealed class ComposePiece
 {
     private static readonly char[] Separators = ['/', '@', ',', ';', ':', '=', '{', '}', '?', ' ', '\t', '\n', '"', '\''];
 
-    /// <summary>Words in the names of settings whose whole value is a host.</summary>
+    /// <summary>Words in a setting name that indicate that its whole value is a host.</summary>
     private static readonly string[] HostWords =
     [
         "host",
@@ -40,13 +40,13 @@ internal sealed class ComposePiece
 
     public IReadOnlyList<string> Files { get; }
 
-    /// <summary>True when it lacks nothing but services that other files may define.</summary>
+    /// <summary>Whether every service has an image or a build. Dependencies may still be defined in other files.</summary>
     public bool IsComplete { get; }
 
-    /// <summary>True when both define a service of one name: one is the alternative of the other.</summary>
+    /// <summary>Determines whether both files define a service with the same name, which makes them alternatives.</summary>
     public bool IsAlternativeOf(ComposePiece other) => _services.Overlaps(other._services);
 
-    /// <summary>True when a service here calls one of the other file, or waits in a network that the other file makes.</summary>
+    /// <summary>Determines whether this file references a service or joins a network that the other file defines.</summary>
     public bool Needs(ComposePiece other) => _needs.Overlaps(other._services) || _sharedNetworks.Overlaps(other._ownNetworks);
 
     private static HashSet<string> Networks(ComposeDocument document, bool isExternal) =>
@@ -58,13 +58,15 @@ internal sealed class ComposePiece
 
     private static IEnumerable<string> HostsIn(YamlNode? environment)
     {
-        var settings = environment is YamlSequence list
-            ? list.Items.Select(i => (i.Text ?? "").Split('=', 2)).Select(p => (Key: p[0], Value: p.Length > 1 ? p[1] : ""))
-            : environment?.Entries.Select(e => (e.Key, Value: e.Value.Text ?? "")) ?? [];
-        return settings.SelectMany(s => HostsIn(s.Key, s.Value));
+        if (environment is YamlSequence list)
+        {
+            return list.Items.Select(i => (i.Text ?? "").Split('=', 2)).SelectMany(p => HostsIn(p[0], p.Length > 1 ? p[1] : ""));
+        }
+
+        return environment?.Entries.SelectMany(e => HostsIn(e.Key, e.Value.Text ?? "")) ?? [];
     }
 
-    /// <summary>Words where a host may stand: in an address, or after the name of a setting that takes one.</summary>
+    /// <summary>Returns the words that may be hosts: parts of an address, or the whole value of a host setting.</summary>
     private static IEnumerable<string> HostsIn(string key, string value)
     {
         var name = key;
@@ -83,10 +85,14 @@ internal sealed class ComposePiece
                 yield return word;
             }
 
-            name =
-                end < value.Length && value[end] == '=' ? word
-                : isValue ? key
-                : name;
+            if (end < value.Length && value[end] == '=')
+            {
+                name = word;
+            }
+            else if (isValue)
+            {
+                name = key;
+            }
             at = end + 1;
         }
     }

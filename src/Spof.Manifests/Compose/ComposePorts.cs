@@ -3,7 +3,7 @@ using System.Net;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>Reads <c>ports</c> (short and long form) and <c>expose</c>.</summary>
+/// <summary>Reads <c>ports</c>, in short and long syntax, and <c>expose</c>.</summary>
 internal static class ComposePorts
 {
     private const int MaxRange = 100;
@@ -33,7 +33,7 @@ internal static class ComposePorts
         return ports;
     }
 
-    /// <summary>Ports of the container that the service names, published or not; a long range by its ends.</summary>
+    /// <summary>Returns the container ports of a service, published or not. A long range yields only its two ends.</summary>
     public static SortedSet<int> Container(YamlNode service, ComposeContext context)
     {
         var all = new SortedSet<int>();
@@ -86,7 +86,7 @@ internal static class ComposePorts
         return new Spec(ip.Trim('[', ']'), host, container, protocol);
     }
 
-    /// <summary>Cuts at the last colon that stands outside of brackets and variables.</summary>
+    /// <summary>Splits the text at the last colon that is outside brackets and variable references.</summary>
     private static (string? Head, string Tail) CutLast(string text)
     {
         var depth = 0;
@@ -146,9 +146,10 @@ internal static class ComposePorts
             ? port
             : null;
 
-    /// <param name="Ip">Address of the host; empty for all.</param>
-    /// <param name="Host">Port or range of the host; empty when the engine chooses.</param>
-    /// <param name="Container">Port or range of the container.</param>
-    /// <param name="Protocol">tcp or udp.</param>
+    /// <summary>Represents the fields of one <c>ports</c> entry.</summary>
+    /// <param name="Ip">The host address, or an empty string for all addresses.</param>
+    /// <param name="Host">The host port or range, or an empty string if the container engine chooses it.</param>
+    /// <param name="Container">The container port or range.</param>
+    /// <param name="Protocol">The protocol, "tcp" or "udp".</param>
     private sealed record Spec(string Ip, string Host, string Container, string Protocol);
 }

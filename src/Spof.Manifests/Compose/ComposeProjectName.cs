@@ -4,8 +4,8 @@ using Spof.Manifests.EnvFiles;
 namespace Spof.Manifests.Compose;
 
 /// <summary>
-/// Names Compose projects: their <c>name:</c>, else their folder relative to the root, else the name of the system; a variant adds
-/// <c>@variant</c>. No two get the same name.
+/// Assigns unique names to Compose projects. A name comes from <c>name:</c>, or else from the folder relative to the root, or
+/// else from the system name. A variant appends <c>@variant</c>.
 /// </summary>
 internal static class ComposeProjectName
 {

@@ -5,7 +5,7 @@ using Spof.Manifests.Proxies.Yarp;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>Finds the configuration that the proxy of a service reads, and its routes.</summary>
+/// <summary>Reads the routes of the reverse proxy that a Compose service runs.</summary>
 internal sealed class ComposeProxies(
     IReadOnlyList<IProxyConfigParser> parsers,
     IReadOnlyList<ContainerView> containers,
@@ -35,7 +35,9 @@ internal sealed class ComposeProxies(
         };
     }
 
-    /// <summary>Lists the configuration that the container lacks, and returns what that leaves unknown about routes.</summary>
+    /// <summary>
+    /// Reports the container's missing configuration files and returns an unknown for each proxy configuration.
+    /// </summary>
     private ImmutableArray<Unknown> Missing(ComposeService service)
     {
         var unknowns = ImmutableArray.CreateBuilder<Unknown>();
@@ -57,7 +59,7 @@ internal sealed class ComposeProxies(
         return unknowns.ToImmutable();
     }
 
-    /// <summary>A YARP gateway keeps its routes in the appsettings of the project that is built.</summary>
+    /// <summary>Reads the routes of a YARP gateway from the appsettings files of the project that is built.</summary>
     private ProxyRoutes Yarp(ComposeService service)
     {
         if (parsers.OfType<YarpConfigParser>().FirstOrDefault() is not { } parser || service.Build.Declaration is not { } build)
@@ -92,7 +94,7 @@ internal sealed class ComposeProxies(
         };
     }
 
-    /// <summary>The image of Patroni fills in its HAProxy from the members of the scope; the file itself is inside the image.</summary>
+    /// <summary>Creates routes to the Patroni members. The Patroni image generates its HAProxy configuration from them.</summary>
     private ProxyRoutes ToPatroni(ComposeService service, ContainerView container, List<ContainerView> members)
     {
         var scope = container.Variable("PATRONI_SCOPE")!.At with { How = Certainty.Inferred };

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>Reads what a service reserves and what it is held to, in the form of <c>deploy.resources</c> or in the older one.</summary>
+/// <summary>Reads a service's CPU and memory reservations and limits from <c>deploy.resources</c> or the legacy keys.</summary>
 internal static class ComposeResources
 {
-    /// <returns>Null when nothing is declared.</returns>
+    /// <summary>Returns the reservations and limits, or null if the service declares none.</summary>
     public static InstanceResources? ResourcesOfService(YamlNode service, ComposeContext context)
     {
         var evidence = ImmutableArray.CreateBuilder<Evidence>();
@@ -41,7 +41,7 @@ internal static class ComposeResources
             ? number
             : null;
 
-    /// <summary>Compose writes bytes as "512", "50m", "1gb"; each unit is 1024 times the one before.</summary>
+    /// <summary>Parses a size such as "512", "50m" or "1gb" into bytes. Units are powers of 1024.</summary>
     private static decimal? Bytes(string text)
     {
         var number = text.TrimEnd('b', 'B');
@@ -53,6 +53,7 @@ internal static class ComposeResources
             2 => 1024m * 1024,
             _ => 1024m * 1024 * 1024,
         };
-        return Number(power == 0 ? number : number[..^1]) is { } amount ? amount * factor : null;
+        var digits = power == 0 ? number : number[..^1];
+        return Number(digits) * factor;
     }
 }

@@ -3,40 +3,40 @@ using Spof.Manifests.EnvFiles;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>A service while the project is read. It holds raw values, secrets among them, and never leaves the reader.</summary>
+/// <summary>Represents a service while its project is read. It holds raw secrets, so it must not leave the reader.</summary>
 internal sealed record ComposeService
 {
     public required string Id { get; init; }
 
     public required string Name { get; init; }
 
-    /// <summary>The merged definition.</summary>
+    /// <summary>The merged YAML definition of the service.</summary>
     public required YamlNode Node { get; init; }
 
-    /// <summary>Where the first file defines it.</summary>
+    /// <summary>The location of the first definition of the service.</summary>
     public required SourcePosition At { get; init; }
 
     public required Count Instances { get; init; }
 
     public required Evidence InstancesAt { get; init; }
 
-    /// <summary>Image after interpolation; null when only a build is given.</summary>
+    /// <summary>The image name after interpolation, or null if the service specifies only a build.</summary>
     public InterpolatedText? Image { get; init; }
 
     public Evidence? ImageAt { get; init; }
 
     public required ComposeImageBuild Build { get; init; }
 
-    /// <summary>Environment of the container by name: of the image, of env files, of the service.</summary>
+    /// <summary>The container's environment variables, merged from the image, env files and the service.</summary>
     public required ComposeEnvironment Environment { get; init; }
 
-    /// <summary>Entry point and command as they run; those of the image where the service sets none.</summary>
+    /// <summary>The effective entry point and command. The image supplies them if the service does not.</summary>
     public required IReadOnlyList<string> Words { get; init; }
 
-    /// <summary>Where the command stands; the service when it is the image's.</summary>
+    /// <summary>The location of the command, or of the service if the command comes from the image.</summary>
     public required SourcePosition WordsAt { get; init; }
 
-    /// <summary>Names that other containers can use for it, its own first; empty when it has no network of its own.</summary>
+    /// <summary>The service name followed by its other host names. Empty if the service has no network of its own.</summary>
     public required IReadOnlyList<string> Names { get; init; }
 
     public required IReadOnlyList<PublishedPort> Ports { get; init; }
@@ -47,10 +47,10 @@ internal sealed record ComposeService
 
     public required IReadOnlyList<Unknown> Unknowns { get; init; }
 
-    /// <summary>Configuration files that the container sees and those that it lacks.</summary>
+    /// <summary>The configuration files that are available to the container, and those that are missing from the scan.</summary>
     public required ContainerFiles Files { get; init; }
 
-    /// <summary>The container as clustering and proxies see it.</summary>
+    /// <summary>Converts the service to the format-independent view that cluster and proxy detection use.</summary>
     public ContainerView ToView(ComposeContext context) =>
         new()
         {
@@ -73,12 +73,12 @@ internal sealed record ComposeService
         };
 }
 
-/// <summary>A file or folder that a container sees.</summary>
-/// <param name="Target">Absolute path in the container.</param>
-/// <param name="Source">File or folder relative to the scanned root; null when it is not in the repository.</param>
-/// <param name="Content">Text given in place in the Compose file; null otherwise.</param>
-/// <param name="ContentAt">Position of the first line of <paramref name="Content"/>.</param>
-/// <param name="Volume">The declaration.</param>
+/// <summary>Represents a file or folder that is mounted into a container.</summary>
+/// <param name="Target">The absolute path in the container.</param>
+/// <param name="Source">The file or folder relative to the scanned root, or null if it is not in the repository.</param>
+/// <param name="Content">The content if it is written inline in the Compose file; otherwise, null.</param>
+/// <param name="ContentAt">The position of the first line of <paramref name="Content"/>.</param>
+/// <param name="Volume">The volume declaration for the mount.</param>
 internal sealed record ComposeMount(
     string Target,
     string? Source,
@@ -87,19 +87,19 @@ internal sealed record ComposeMount(
     VolumeDeclaration Volume
 );
 
-/// <summary>A port that the engine opens on the host.</summary>
-/// <param name="HostPort">Port on the host; null when the engine chooses one or it is not known.</param>
-/// <param name="ContainerPort">Port of the container.</param>
-/// <param name="IsLoopback">True when only the host itself reaches it; null when a variable hides the address.</param>
-/// <param name="IsRandom">True when the engine chooses the port.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>Represents a container port that is published on the host.</summary>
+/// <param name="HostPort">The host port, or null if it is unknown or the container engine chooses it.</param>
+/// <param name="ContainerPort">The container port, or null if it cannot be read.</param>
+/// <param name="IsLoopback">Whether the port is bound to loopback, or null if the address is an unresolved variable.</param>
+/// <param name="IsRandom">Whether the container engine chooses the host port.</param>
+/// <param name="At">The location of the declaration.</param>
 internal sealed record PublishedPort(int? HostPort, int? ContainerPort, bool? IsLoopback, bool IsRandom, Evidence At);
 
-/// <summary>How the image of a service is built.</summary>
-/// <param name="Declaration">Null when the service is not built, or not from this repository.</param>
-/// <param name="Dockerfile">Null when it could not be read.</param>
+/// <summary>Describes how the image of a service is built.</summary>
+/// <param name="Declaration">The build, or null if the image is not built from this repository.</param>
+/// <param name="Dockerfile">The parsed Dockerfile, or null if it could not be read.</param>
 /// <param name="Stage">The stage that is built.</param>
-/// <param name="Entry">What the image starts.</param>
+/// <param name="Entry">The program that the image starts.</param>
 internal sealed record ComposeImageBuild(
     BuildDeclaration? Declaration,
     Dockerfile? Dockerfile,

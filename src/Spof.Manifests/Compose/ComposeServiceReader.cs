@@ -14,7 +14,7 @@ internal static class ComposeServiceReader
         var (words, wordsAt) = Words(node, at, build, context);
         var imageNode = node["image"];
         var image = imageNode is null ? null : Image(context.Expand(imageNode));
-        // A registry or tag that is not known decides nothing, and the name of a built image is only a label.
+        // An unknown registry or tag does not affect the analysis, and the name of a built image is only a label.
         if (image is { IsKnown: false } && node["build"] is null && ImageName.Short(image.Text).Contains('$'))
         {
             unknowns.Add(new Unknown("image", image.UnknownReason!, imageNode!.At));
@@ -85,7 +85,9 @@ internal static class ComposeServiceReader
             : (Count.Unknown("the number of instances is not an integer"), evidence);
     }
 
-    /// <summary>Entry point and command: an entry point of the service drops the command of the image.</summary>
+    /// <summary>
+    /// Returns the entry point followed by the command. Overriding the entry point discards the image's command.
+    /// </summary>
     private static (IReadOnlyList<string> Words, SourcePosition At) Words(
         YamlNode node,
         SourcePosition at,
@@ -114,7 +116,7 @@ internal static class ComposeServiceReader
     private static IEnumerable<string> Split(YamlNode node, ComposeContext context) =>
         node is YamlSequence ? node.Items.Select(i => context.Expand(i).Text) : CommandWords.Split(context.Expand(node).Text);
 
-    /// <summary>The build with the assembly that the service's own command starts, when it has one.</summary>
+    /// <summary>Returns the build with its entry assembly taken from the service's command, if the service sets one.</summary>
     private static ComposeImageBuild Started(
         ComposeImageBuild build,
         YamlNode node,
@@ -141,7 +143,7 @@ internal static class ComposeServiceReader
 
     private static List<string> Names(string name, YamlNode node, ComposeContext context)
     {
-        // A container in the network of another container or of the host has no name of its own in the project's network.
+        // A container that shares the network of the host or of another container has no name in the project's network.
         var mode = node["network_mode"]?.Text;
         if (mode is not null && mode != "bridge")
         {

@@ -1,17 +1,20 @@
 namespace Spof.Manifests.Compose;
 
 /// <summary>
-/// Joins Compose files of one folder that no rule of Compose joins: those that a script starts together, and those of which one calls
-/// what the other defines. Started in one folder, they are one project and share its network. Two files that define the same service are
-/// alternatives and never joined.
+/// Finds Compose files in one folder that belong together although Compose does not merge them by default: a script starts them
+/// together, or one references a service of the other. Such files form one project and share its network. Files that define the
+/// same service are alternatives and are never combined.
 /// </summary>
 internal static class ComposeSiblings
 {
-    /// <param name="start">The file that everything else is added to.</param>
-    /// <param name="others">The other files of the folder, those first that are taken first.</param>
-    /// <param name="isBase">True when Compose loads <paramref name="start"/> by itself: then a file that only needs it is a variant of it.</param>
-    /// <param name="commands">How scripts start the files.</param>
-    /// <returns>What belongs to the start, without it.</returns>
+    /// <summary>Returns the files that belong to the same project as <paramref name="start"/>, excluding that file.</summary>
+    /// <param name="start">The file to start from.</param>
+    /// <param name="others">The other files in the folder, in order of preference.</param>
+    /// <param name="isBase">
+    /// Whether Compose loads <paramref name="start"/> by default. If so, a file that only depends on it is a variant, not a
+    /// sibling.
+    /// </param>
+    /// <param name="commands">The script commands that start Compose files.</param>
     public static List<ComposePiece> FilesReadTogether(
         ComposePiece start,
         IReadOnlyList<ComposePiece> others,

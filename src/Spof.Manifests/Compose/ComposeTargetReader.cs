@@ -6,7 +6,7 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>Turns a group of Compose files into a target: one machine that runs all its services.</summary>
+/// <summary>Converts a group of Compose files to a deployment target in which one host runs all services.</summary>
 internal sealed class ComposeTargetReader(
     ComposeGroup group,
     string project,
@@ -59,18 +59,16 @@ internal sealed class ComposeTargetReader(
         };
     }
 
-    private ImmutableArray<DomainDeclaration> Domains(List<ComposeService> services) =>
-        services.Count > 0 && services.TrueForAll(s => ComposeWorkload.IsForSwarm(s.Node))
-            ? []
-            :
-            [
-                new DomainDeclaration(
-                    $"domain:host/{project}",
-                    DomainKind.Host,
-                    null,
-                    ComposeContext.At(new SourcePosition(group.Files[0], 1), $"Compose project {project}: {FileNames()}")
-                ),
-            ];
+    private ImmutableArray<DomainDeclaration> Domains(List<ComposeService> services)
+    {
+        if (services.Count > 0 && services.TrueForAll(s => ComposeWorkload.IsForSwarm(s.Node)))
+        {
+            return [];
+        }
+
+        var evidence = ComposeContext.At(new SourcePosition(group.Files[0], 1), $"Compose project {project}: {FileNames()}");
+        return [new DomainDeclaration($"domain:host/{project}", DomainKind.Host, null, evidence)];
+    }
 
     private string FileNames() => string.Join(", ", group.Document.Files.Select(RootedPath.FileName));
 

@@ -4,8 +4,8 @@ using Spof.Manifests.Scanning;
 namespace Spof.Manifests.Compose;
 
 /// <summary>
-/// The variables that the files of one project may use: those of the <c>.env</c> file beside the first file, and for an included
-/// file also those of its own <c>.env</c> file. What the shell sets is not known.
+/// Resolves the interpolation variables of a Compose project. They come from the <c>.env</c> file next to the first file and,
+/// for an included file, from its own <c>.env</c> file. Variables set by the shell are unknown.
 /// </summary>
 internal sealed class ComposeVariables(ManifestReading reading)
 {
@@ -18,10 +18,10 @@ internal sealed class ComposeVariables(ManifestReading reading)
     /// <summary>Reads the variables of the project's own folder.</summary>
     public void SetProject(string folder) => _project = VariablesInFolder(folder);
 
-    /// <summary>Names the env files of an included folder in place of its <c>.env</c> file.</summary>
+    /// <summary>Sets the env files to read for an included folder instead of its <c>.env</c> file.</summary>
     public void SetEnvFiles(string folder, List<string> paths) => _envFiles[folder] = paths;
 
-    /// <summary>The variable that a file of the project means by a name.</summary>
+    /// <summary>Returns the variable as seen by a file in the given folder, or null if it is not set.</summary>
     public Variable? Find(string name, string folder) =>
         _project?.GetValueOrDefault(name) ?? VariablesInFolder(folder).GetValueOrDefault(name);
 

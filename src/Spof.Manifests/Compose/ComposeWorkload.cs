@@ -2,7 +2,7 @@ using Spof.Manifests.Containers;
 
 namespace Spof.Manifests.Compose;
 
-/// <summary>Turns a service into a workload declaration and drops every raw value.</summary>
+/// <summary>Converts a Compose service to a workload declaration that contains no unredacted values.</summary>
 internal static class ComposeWorkload
 {
     public static WorkloadDeclaration WorkloadOfService(
@@ -26,13 +26,19 @@ internal static class ComposeWorkload
             );
         }
 
+        var role = isJob ? WorkloadRole.Job : WorkloadRole.Service;
+        var updateStyle = isSwarm ? SwarmUpdate(service.Node) : UpdateStyle.AllAtOnce;
+
+        // Swarm reschedules a task on another node, but a host volume stays on the failed node.
+        var relocation =
+            isSwarm && !service.Mounts.Any(m => m.Volume.Kind == VolumeKind.Host) ? Relocation.Elsewhere : Relocation.None;
         return new WorkloadDeclaration
         {
             Id = service.Id,
             Name = service.Name,
             Scope = context.Project,
             SourceKind = "service",
-            Role = isJob ? WorkloadRole.Job : WorkloadRole.Service,
+            Role = role,
             Instances = service.Instances,
             InstancesAt = service.InstancesAt,
             Containers = [Container(service, context)],
@@ -43,11 +49,9 @@ internal static class ComposeWorkload
                     Host = context.Project,
                     LimitedBy = [new LimitDeclaration(DomainKind.Host, ComposeContext.At(service.At, $"{service.Name}:"))],
                 },
-            Update = isSwarm ? SwarmUpdate(service.Node) : UpdateStyle.AllAtOnce,
+            Update = updateStyle,
             Repair = Repair(service.Node, isSwarm),
-            // A swarm starts a task elsewhere, but a volume of the lost host stays there.
-            Relocation =
-                isSwarm && !service.Mounts.Any(m => m.Volume.Kind == VolumeKind.Host) ? Relocation.Elsewhere : Relocation.None,
+            Relocation = relocation,
             Volumes =
             [
                 .. service.Mounts.Select(m =>
@@ -65,7 +69,7 @@ internal static class ComposeWorkload
         };
     }
 
-    /// <summary>True when the file asks for something that only a swarm gives.</summary>
+    /// <summary>Determines whether a service uses settings that only Docker Swarm supports.</summary>
     public static bool IsForSwarm(YamlNode service) =>
         service.Find("deploy", "placement") is { IsNull: false }
         || service.Find("deploy", "mode")?.Text is "global" or "global-job";
@@ -88,7 +92,7 @@ internal static class ComposeWorkload
             Ports = [.. ports],
             Environment = [.. service.Environment.ToSettings(), .. OnCommandLine(service)],
             Arguments = ShownArguments.ArgumentsToShow(service.Words),
-            // Plain Docker tells whether a container is healthy and holds back those that wait for it; it restarts none for it.
+            // No probes are declared: without Swarm, a health check only delays dependent services and never causes a restart.
             Resources = ComposeResources.ResourcesOfService(service.Node, context),
         };
     }
@@ -125,7 +129,7 @@ internal static class ComposeWorkload
             : SelfRepair.None;
     }
 
-    // A swarm replaces one task after the other unless parallelism 0 asks for all at once.
+    // Swarm updates tasks one at a time, unless a parallelism of 0 requests all at once.
     private static UpdateStyle SwarmUpdate(YamlNode service) =>
         service.Find("deploy", "update_config", "parallelism")?.Integer == 0 ? UpdateStyle.AllAtOnce : UpdateStyle.Rolling;
 }

@@ -5,8 +5,8 @@ using Spof.Manifests.Proxies;
 namespace Spof.Manifests.Compose;
 
 /// <summary>
-/// The configuration files of the repository that a container sees: copied by the Dockerfile, and over them what Compose mounts.
-/// Folders are looked into where proxies keep their configuration.
+/// Collects the repository's configuration files that are visible in a container. Compose mounts override files that the
+/// Dockerfile copies. Folders are expanded only at paths where proxies keep their configuration.
 /// </summary>
 internal sealed class ContainerFiles
 {
@@ -56,10 +56,12 @@ internal sealed class ContainerFiles
 
     public IReadOnlyList<IncludedConfig> All => [.. _files.Values];
 
-    /// <summary>Configuration that the container mounts or copies and that is not in the scanned folder.</summary>
+    /// <summary>
+    /// The configuration files that are mounted or copied into the container but are not in the scanned folder.
+    /// </summary>
     public IReadOnlyList<MissingFile> Missing => _missing;
 
-    /// <summary>Configuration that is taken from an earlier stage, as that stage had it from the build context.</summary>
+    /// <summary>Returns the build context paths of the configuration files that a COPY takes from an earlier stage.</summary>
     private static IEnumerable<string> PassedOn(DockerfileCopy copy, Dockerfile dockerfile) =>
         IsConfigurationFolder(copy.Destination) && dockerfile.Target(copy.From) is { } stage
             ? copy.Sources.Select(source => PublishedProjects.Origin(dockerfile, stage, source, "")).OfType<string>()
@@ -132,7 +134,7 @@ internal sealed class ContainerFiles
 
     private void Miss(ComposeMount mount, string reason)
     {
-        // Sockets, user secrets and clocks come from the host, as they should; a file of the repository does not.
+        // Sockets, user secrets and time zone files are expected to come from the host, so they do not count as missing.
         var isOfRepository = mount is { Source: not null, Volume.Kind: VolumeKind.Configuration };
         if (isOfRepository || ProxyConfigurationPath.IsAt(mount.Target))
         {

@@ -5,7 +5,7 @@ namespace Spof.Manifests.Compose;
 /// <summary>Looks up the files below a folder of the scanned tree.</summary>
 internal static class ScannedFolder
 {
-    /// <summary>Paths of the files below a folder, in ordinal order; the folder is relative to the root, which is the empty text.</summary>
+    /// <summary>Returns the files under a folder in ordinal order. The folder is relative to the root, which is "".</summary>
     public static IEnumerable<string> Paths(FileSet files, string folder)
     {
         var prefix = folder.Length == 0 ? "" : folder + "/";

@@ -1,12 +1,12 @@
 namespace Spof.Manifests.Containers;
 
 /// <summary>
-/// Configuration on the command line as the host of .NET reads it: <c>--Key=Value</c>, <c>--Key Value</c>, <c>/Key=Value</c>,
-/// <c>Key=Value</c>. It wins over environment variables.
+/// Parses command-line configuration as the .NET host does: <c>--Key=Value</c>, <c>--Key Value</c>, <c>/Key=Value</c> and
+/// <c>Key=Value</c>. These settings override environment variables.
 /// </summary>
 internal static class CommandLineSettings
 {
-    /// <summary>Keys of the host itself, which lead nowhere.</summary>
+    /// <summary>The settings of the .NET host itself, which never reference a dependency.</summary>
     private static readonly string[] HostKeys =
     [
         "urls",
@@ -18,18 +18,20 @@ internal static class CommandLineSettings
         "webroot",
     ];
 
-    /// <param name="words">Command and arguments.</param>
-    /// <returns>Key, value, and the place of the word with the key.</returns>
+    /// <summary>Returns the key and value of each setting, with the index of the word that contains the key.</summary>
+    /// <param name="words">The command and its arguments.</param>
     public static IEnumerable<(string Key, string Value, int Index)> SettingsInArguments(IReadOnlyList<string> words)
     {
         var isDotnet = IsDotnet(words);
         for (var i = 0; i < words.Count; i++)
         {
             var word = words[i];
-            var mark =
-                word.StartsWith("--", StringComparison.Ordinal) ? 2
-                : word.StartsWith('/') ? 1
-                : 0;
+            var mark = word switch
+            {
+                ['-', '-', ..] => 2,
+                ['/', ..] => 1,
+                _ => 0,
+            };
             var equals = word.IndexOf('=', StringComparison.Ordinal);
             var key = equals < 0 ? word[mark..] : word[mark..equals];
             if (!IsKey(key, isDotnet && mark == 2))
@@ -52,7 +54,7 @@ internal static class CommandLineSettings
         words.Any(w => w.EndsWith(".dll", StringComparison.OrdinalIgnoreCase))
         && words.Any(w => RootedPath.FileName(w) == "dotnet");
 
-    // Of a program that is not known to be one of .NET, only keys that no other kind of program writes.
+    // Unless the program is known to be .NET, accept only keys with a .NET section separator.
     private static bool IsKey(string key, bool isDotnet) =>
         key.Length > 0
         && char.IsAsciiLetter(key[0])

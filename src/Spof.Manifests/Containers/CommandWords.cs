@@ -8,8 +8,8 @@ namespace Spof.Manifests.Containers;
 internal static partial class CommandWords
 {
     /// <summary>
-    /// Words of a shell command: quotes group and vanish, and <c>;</c>, <c>&amp;&amp;</c>, <c>||</c>, <c>|</c> and line ends are words
-    /// of their own.
+    /// Splits a shell command into words and removes their quotes. The operators <c>;</c>, <c>&amp;&amp;</c>, <c>||</c> and
+    /// <c>|</c> and line breaks become separate words.
     /// </summary>
     public static ImmutableArray<string> Split(string commandLine)
     {
@@ -61,7 +61,7 @@ internal static partial class CommandWords
         }
     }
 
-    /// <summary>Words of a JSON array of strings (the exec form), or null when the text is none.</summary>
+    /// <summary>Parses the Docker exec form, which is a JSON array of strings. Returns null for any other text.</summary>
     public static ImmutableArray<string>? ExecForm(string text)
     {
         if (!text.StartsWith('[') || !text.EndsWith(']'))
@@ -77,7 +77,7 @@ internal static partial class CommandWords
         }
         catch (JsonException)
         {
-            // The engine does the same: what is no JSON array is a shell command.
+            // Like Docker, treat text that is not a valid JSON array as a shell command.
             return null;
         }
     }

@@ -4,56 +4,60 @@ using Spof.Manifests.Proxies;
 namespace Spof.Manifests.Containers;
 
 /// <summary>
-/// A container as clustering and proxies see it, whatever the format that declares it. It holds raw values, secrets among them, and
-/// never leaves the reader.
+/// Represents a container for cluster and proxy detection, independent of the manifest format. It holds unredacted secrets, so it
+/// must not leave the reader.
 /// </summary>
 internal sealed record ContainerView
 {
-    /// <summary>The workload that runs it, and the scope in which short host names are looked up.</summary>
+    /// <summary>The ID of the workload that runs the container.</summary>
     public required string WorkloadId { get; init; }
 
+    /// <summary>The scope in which short host names are looked up.</summary>
     public required string Scope { get; init; }
 
     public required Count Instances { get; init; }
 
-    /// <summary>Image reference; null when only a build is given.</summary>
+    /// <summary>The image reference, or null if only a build is specified.</summary>
     public string? Image { get; init; }
 
-    /// <summary>Folder and Dockerfile where the image is built in this repository; else null.</summary>
+    /// <summary>The build context and Dockerfile if the image is built in this repository; otherwise, null.</summary>
     public (string Context, string Dockerfile)? Build { get; init; }
 
-    /// <summary>Command and arguments.</summary>
+    /// <summary>The command and its arguments.</summary>
     public required IReadOnlyList<CommandArgument> Arguments { get; init; }
 
-    /// <summary>A variable of its environment; null when it is not set.</summary>
+    /// <summary>Looks up an environment variable by name and returns null if it is not set.</summary>
     public required Func<string, Variable?> Variable { get; init; }
 
-    /// <summary>Configuration files that it sees.</summary>
+    /// <summary>The configuration files that are visible in the container.</summary>
     public IReadOnlyList<IncludedConfig> Files { get; init; } = [];
 
-    /// <summary>True where its service of Compose has the engine ask for its health.</summary>
+    /// <summary>Whether the container's Compose service has an enabled health check.</summary>
     public bool HasHealthCheck { get; init; }
 
-    /// <summary>Labels of the container itself, which Kubernetes has none of.</summary>
+    /// <summary>The Docker labels of the container. Kubernetes containers have none.</summary>
     public IEnumerable<(string Key, string Value, SourcePosition At)> Labels { get; init; } = [];
 
-    /// <summary>Name of the image without registry, folders, tag and digest; empty when it is only built.</summary>
+    /// <summary>The image name without registry, path, tag or digest. Empty if only a build is specified.</summary>
     public string ImageName => Image is null ? "" : Spof.Model.ImageName.Short(Image);
 
-    /// <summary>Value of a variable when all of it is known; else null.</summary>
+    /// <summary>Returns the value of an environment variable, or null if it is not set or not fully known.</summary>
     public string? ValueOf(string name) => Variable(name) is { IsKnown: true, Text: var text } ? text : null;
 
-    /// <summary>True when two run the same image, so that they may be members of one cluster.</summary>
+    /// <summary>Determines whether two containers run the same image and can therefore belong to one cluster.</summary>
     public bool SharesImageWith(ContainerView other) =>
         Image is not null && other.Image is not null ? ImageName == other.ImageName : Build is not null && Build == other.Build;
 
-    /// <summary>True when a word of the command, also inside the one word of a shell line, is that program or option.</summary>
+    /// <summary>Determines whether the command line, including any inline shell script, contains a program or option.</summary>
     public bool Runs(string word) => Arguments.Any(a => IsOrHolds(a.Text, word));
 
-    /// <summary>True when the command begins with that program.</summary>
+    /// <summary>Determines whether the first word of the command line runs the given program.</summary>
     public bool Starts(string program) => Arguments is [var first, ..] && IsOrHolds(first.Text, program);
 
-    /// <summary>Value of <c>--option value</c> or <c>--option=value</c>, also inside a shell script; "" for an option without one, null when it is not given.</summary>
+    /// <summary>
+    /// Finds <c>--option value</c> or <c>--option=value</c> in the command line, including inline shell scripts.
+    /// </summary>
+    /// <returns>The value, which is empty if the option has none, or null if the option is absent.</returns>
     public (string Value, SourcePosition At)? Option(string option)
     {
         for (var i = 0; i < Arguments.Count; i++)
@@ -78,7 +82,7 @@ internal sealed record ContainerView
         return null;
     }
 
-    /// <summary>Scripts are searched as text: a comment with an apostrophe would end any reading of their quotes.</summary>
+    /// <summary>Finds an option by plain text search, because an apostrophe in a script comment would break tokenizing.</summary>
     private static string? InScript(string script, string option)
     {
         const string Around = " \t\r\n\"'()=;";
@@ -105,6 +109,7 @@ internal sealed record ContainerView
         || (text.Contains(' ') && CommandWords.Split(text).Any(w => !w.Contains(' ') && IsOrHolds(w, word)));
 }
 
-/// <param name="Text">The argument as written; may hold secrets.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>Represents one argument of a container's command line.</summary>
+/// <param name="Text">The argument as written. It may contain secrets.</param>
+/// <param name="At">The location of the argument.</param>
 internal sealed record CommandArgument(string Text, SourcePosition At);

@@ -1,16 +1,16 @@
 namespace Spof.Manifests.Containers;
 
-/// <summary>A Dockerfile as read: its stages in order.</summary>
-/// <param name="Path">Relative to the scanned root; the Compose file for an inline Dockerfile.</param>
-/// <param name="Stages">One per FROM.</param>
-/// <param name="Gaps">What could not be read.</param>
+/// <summary>Represents a parsed Dockerfile.</summary>
+/// <param name="Path">The path relative to the scanned root. For an inline Dockerfile, the path of the Compose file.</param>
+/// <param name="Stages">The build stages in order, one per FROM instruction.</param>
+/// <param name="Gaps">The parts that could not be read.</param>
 internal sealed record Dockerfile(string Path, ImmutableArray<DockerfileStage> Stages, ImmutableArray<Gap> Gaps)
 {
-    /// <summary>The stage that is built: the named one, or the last; null when there is none of that name.</summary>
+    /// <summary>Returns the named stage, or the last stage if the name is null. Returns null if there is no such stage.</summary>
     public DockerfileStage? Target(string? name) =>
         name is null ? Stages.LastOrDefault() : Stages.FirstOrDefault(s => s.IsNamed(name));
 
-    /// <summary>The stage and those it starts from, the stage itself first. Later stages cannot be a base, so there is no cycle.</summary>
+    /// <summary>Returns a stage followed by its base stages. A base is always an earlier stage, so there are no cycles.</summary>
     public IEnumerable<DockerfileStage> Lineage(DockerfileStage stage)
     {
         for (var current = stage; current is not null; current = Base(current))
@@ -19,7 +19,7 @@ internal sealed record Dockerfile(string Path, ImmutableArray<DockerfileStage> S
         }
     }
 
-    /// <summary>Every stage that ends up in the image of a stage: its lineage and the stages it copies from, nearest first.</summary>
+    /// <summary>Returns a stage and all stages that it transitively derives or copies from, nearest first.</summary>
     public IEnumerable<DockerfileStage> Contributors(DockerfileStage stage)
     {
         var seen = new HashSet<int>();
@@ -63,17 +63,17 @@ internal sealed record Dockerfile(string Path, ImmutableArray<DockerfileStage> S
     }
 }
 
-/// <summary>One stage: what stands between a FROM and the next one.</summary>
+/// <summary>Represents a build stage, which consists of the instructions from one FROM to the next.</summary>
 internal sealed record DockerfileStage
 {
     public required int Index { get; init; }
 
     public string? Name { get; init; }
 
-    /// <summary>Image, or name of an earlier stage, that it starts from, variables replaced where they are known.</summary>
+    /// <summary>The base image or the name of an earlier stage, with known variables expanded.</summary>
     public required string BaseImage { get; init; }
 
-    /// <summary>Variables set by ENV, in order.</summary>
+    /// <summary>The variables set by ENV instructions, in order.</summary>
     public ImmutableArray<EnvFiles.Variable> Environment { get; init; } = [];
 
     public ImmutableArray<DockerfileCopy> Copies { get; init; } = [];
@@ -82,25 +82,25 @@ internal sealed record DockerfileStage
 
     public ImmutableArray<int> Ports { get; init; } = [];
 
-    /// <summary>ENTRYPOINT set in this stage; null when it is inherited.</summary>
+    /// <summary>The ENTRYPOINT of this stage, or null if it is inherited.</summary>
     public DockerfileCommand? EntryPoint { get; init; }
 
-    /// <summary>CMD set in this stage; null when it is inherited.</summary>
+    /// <summary>The CMD of this stage, or null if it is inherited.</summary>
     public DockerfileCommand? Command { get; init; }
 
-    /// <summary>Folder at the end of the stage.</summary>
+    /// <summary>The working directory at the end of the stage.</summary>
     public required string WorkingFolder { get; init; }
 
     public bool IsNamed(string name) =>
         string.Equals(Name, name, StringComparison.OrdinalIgnoreCase) || (int.TryParse(name, out var index) && index == Index);
 }
 
-/// <summary>A COPY or ADD.</summary>
-/// <param name="Sources">Sources as written, variables replaced.</param>
-/// <param name="Destination">Absolute path in the image.</param>
-/// <param name="IsFolder">True when the destination was written as a folder.</param>
-/// <param name="From">Stage or image copied from; null for the build context.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>Represents a COPY or ADD instruction.</summary>
+/// <param name="Sources">The source paths, with variables expanded.</param>
+/// <param name="Destination">The absolute path in the image.</param>
+/// <param name="IsFolder">Whether the destination is written as a folder.</param>
+/// <param name="From">The stage or image to copy from, or null for the build context.</param>
+/// <param name="At">The location of the instruction.</param>
 internal sealed record DockerfileCopy(
     ImmutableArray<string> Sources,
     string Destination,
@@ -109,14 +109,14 @@ internal sealed record DockerfileCopy(
     SourcePosition At
 );
 
-/// <summary>A RUN in its folder.</summary>
-/// <param name="Words">The command line in words, quotes removed, variables replaced where they are known.</param>
-/// <param name="WorkingFolder">Absolute folder in the image that it runs in.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>Represents a RUN instruction.</summary>
+/// <param name="Words">The words of the command line, with quotes removed and known variables expanded.</param>
+/// <param name="WorkingFolder">The absolute working directory in the image.</param>
+/// <param name="At">The location of the instruction.</param>
 internal sealed record DockerfileRun(ImmutableArray<string> Words, string WorkingFolder, SourcePosition At);
 
-/// <summary>An ENTRYPOINT or CMD.</summary>
-/// <param name="Words">Its words; a shell form is split like a shell does.</param>
-/// <param name="IsShell">True for the shell form.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>Represents an ENTRYPOINT or CMD instruction.</summary>
+/// <param name="Words">The words of the command. The shell form is split as a shell would split it.</param>
+/// <param name="IsShell">Whether the instruction uses the shell form.</param>
+/// <param name="At">The location of the instruction.</param>
 internal sealed record DockerfileCommand(ImmutableArray<string> Words, bool IsShell, SourcePosition At);

@@ -3,11 +3,11 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Manifests.Containers;
 
-/// <summary>One instruction with its arguments on one line.</summary>
-/// <param name="Keyword">In upper case.</param>
-/// <param name="Arguments">Continuation lines joined.</param>
-/// <param name="HereDocuments">Bodies of its here-documents, in order.</param>
-/// <param name="At">Where the keyword stands.</param>
+/// <summary>Represents one Dockerfile instruction.</summary>
+/// <param name="Keyword">The keyword, in upper case.</param>
+/// <param name="Arguments">The arguments, with continuation lines joined.</param>
+/// <param name="HereDocuments">The bodies of the instruction's here-documents, in order.</param>
+/// <param name="At">The location of the keyword.</param>
 internal sealed record DockerfileInstruction(
     string Keyword,
     string Arguments,
@@ -15,13 +15,14 @@ internal sealed record DockerfileInstruction(
     SourcePosition At
 );
 
-/// <summary>Cuts a Dockerfile into instructions: comments, line continuations, the escape directive, here-documents.</summary>
+/// <summary>Splits a Dockerfile into instructions, handling comments, continuations, escapes and here-documents.</summary>
 internal static partial class DockerfileLines
 {
-    /// <param name="path">File the positions refer to.</param>
-    /// <param name="text">The Dockerfile.</param>
-    /// <param name="lineOffset">Lines of <paramref name="path"/> above the text, for a Dockerfile inside another file.</param>
-    /// <param name="gaps">Takes what could not be read.</param>
+    /// <summary>Returns the instructions of a Dockerfile in order.</summary>
+    /// <param name="path">The file that source positions refer to.</param>
+    /// <param name="text">The content of the Dockerfile.</param>
+    /// <param name="lineOffset">The number of lines before the text, if the Dockerfile is embedded in another file.</param>
+    /// <param name="gaps">Receives the parts that could not be read.</param>
     public static List<DockerfileInstruction> Split(string path, string text, int lineOffset, ICollection<Gap> gaps)
     {
         var lines = text.Split('\n');
@@ -63,7 +64,7 @@ internal static partial class DockerfileLines
         return instructions;
     }
 
-    /// <summary>The character that continues a line: a backslash unless a directive at the top says backtick.</summary>
+    /// <summary>Returns the line continuation character: a backslash, unless the escape directive selects a backtick.</summary>
     private static char EscapeDirective(string[] lines)
     {
         foreach (var line in lines)
@@ -121,7 +122,7 @@ internal static partial class DockerfileLines
     private static IEnumerable<(string End, bool StripTabs)> HereDocumentEnds(string arguments) =>
         HereDocument().Matches(arguments).Select(found => (found.Groups["end"].Value, found.Groups["tabs"].Success));
 
-    /// <summary>A here-string, with three signs, has its text on the same line.</summary>
+    /// <summary>Matches the start of a here-document, but not a single-line here-string (<c>&lt;&lt;&lt;</c>).</summary>
     [GeneratedRegex("""(?<!<)<<(?<tabs>-)?["']?(?<end>[\p{L}_.][\w.-]*)""")]
     private static partial Regex HereDocument();
 
@@ -153,7 +154,7 @@ internal static partial class DockerfileLines
         return null;
     }
 
-    /// <summary>Where each line stands last, so that nobody looks through the rest of the file for an end that is not there.</summary>
+    /// <summary>Indexes the last occurrence of each line, so that a missing delimiter is detected without a scan.</summary>
     private sealed class HereDocumentLines(string[] lines)
     {
         private readonly Dictionary<bool, Dictionary<string, int>> _last = [];

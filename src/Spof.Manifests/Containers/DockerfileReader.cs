@@ -2,7 +2,7 @@ using Spof.Manifests.EnvFiles;
 
 namespace Spof.Manifests.Containers;
 
-/// <summary>Reads a Dockerfile into stages. Instructions that say nothing about what runs or is copied are passed over.</summary>
+/// <summary>Parses a Dockerfile into stages, ignoring instructions that do not affect what is run or copied.</summary>
 internal static class DockerfileReader
 {
     private static readonly string[] PassedOver =
@@ -17,10 +17,11 @@ internal static class DockerfileReader
         "HEALTHCHECK",
     ];
 
-    /// <param name="path">Relative to the scanned root: the file that positions refer to.</param>
-    /// <param name="text">The Dockerfile.</param>
-    /// <param name="buildArguments">Values of ARG given by whoever builds; null for none.</param>
-    /// <param name="lineOffset">Lines of the file above the text, for a Dockerfile inside a Compose file.</param>
+    /// <summary>Parses a Dockerfile. Errors are returned in <see cref="Dockerfile.Gaps"/>.</summary>
+    /// <param name="path">The file that source positions refer to, relative to the scanned root.</param>
+    /// <param name="text">The content of the Dockerfile.</param>
+    /// <param name="buildArguments">The ARG values passed to the build, or null if there are none.</param>
+    /// <param name="lineOffset">The number of lines before the text, if the Dockerfile is embedded in a Compose file.</param>
     public static Dockerfile Read(
         string path,
         string text,
@@ -98,7 +99,7 @@ internal static class DockerfileReader
                     break;
                 case "ENTRYPOINT":
                     _stage.EntryPoint = Command(instruction);
-                    // A new entry point drops the command of the base image.
+                    // A new ENTRYPOINT resets the CMD of the base image.
                     _stage.Command ??= new DockerfileCommand([], IsShell: false, instruction.At);
                     break;
                 case "CMD":
@@ -159,10 +160,16 @@ internal static class DockerfileReader
                 var equals = word.IndexOf('=');
                 var name = equals < 0 ? word : word[..equals];
                 var value = equals < 0 ? null : Expand(word[(equals + 1)..]);
-                var given = buildArguments?.GetValueOrDefault(name)
-                    ?? (_stage is null ? null : _globalArguments.GetValueOrDefault(name));
-                var variable = given
-                    ?? (value is null ? null : new Variable(name, value.Text, value.UnknownReason, At(instruction, name)));
+                var variable = buildArguments?.GetValueOrDefault(name);
+                if (variable is null && _stage is not null)
+                {
+                    variable = _globalArguments.GetValueOrDefault(name);
+                }
+
+                if (variable is null && value is not null)
+                {
+                    variable = new Variable(name, value.Text, value.UnknownReason, At(instruction, name));
+                }
                 if (variable is not null)
                 {
                     (_stage is null ? _globalArguments : _variables)[name] = variable;
@@ -180,7 +187,7 @@ internal static class DockerfileReader
 
             if (!words[0].Contains('='))
             {
-                // The old form: ENV NAME the rest of the line
+                // In the legacy form "ENV NAME value", the value is the rest of the line.
                 var rest = instruction.Arguments.AsSpan(words[0].Length).Trim().ToString();
                 Set(words[0], rest);
                 return;
@@ -268,7 +275,7 @@ internal static class DockerfileReader
             }
         }
 
-        /// <summary>The exec form runs no shell, so nobody replaces variables in it.</summary>
+        /// <summary>Parses an ENTRYPOINT or CMD. Variables are not expanded in the exec form, because it runs no shell.</summary>
         private DockerfileCommand Command(DockerfileInstruction instruction) =>
             CommandWords.ExecForm(instruction.Arguments) is { } words
                 ? new DockerfileCommand(words, IsShell: false, instruction.At)

@@ -2,7 +2,7 @@ using Spof.Manifests.EnvFiles;
 
 namespace Spof.Manifests.Containers;
 
-/// <summary>A stage while its instructions are read.</summary>
+/// <summary>Accumulates the instructions of a Dockerfile stage during parsing.</summary>
 internal sealed class DockerfileStageDraft(string? name, string baseImage, string workingFolder)
 {
     public string WorkingFolder { get; set; } = workingFolder;

@@ -1,10 +1,10 @@
 namespace Spof.Manifests.Containers;
 
-/// <summary>What an image built from a Dockerfile starts.</summary>
-/// <param name="EntryAssembly">Name of the .NET assembly without extension; null when the file does not show one.</param>
-/// <param name="ProjectFiles">Projects that end up in it, relative to the scanned root, the published ones only.</param>
-/// <param name="Command">Entry point and command in words.</param>
-/// <param name="At">Where the entry point stands.</param>
+/// <summary>Describes the program that an image built from a Dockerfile starts.</summary>
+/// <param name="EntryAssembly">The .NET assembly name without extension, or null if it cannot be determined.</param>
+/// <param name="ProjectFiles">The projects that are published into the image, relative to the scanned root.</param>
+/// <param name="Command">The words of the entry point, followed by those of the command.</param>
+/// <param name="At">The location of the entry point.</param>
 internal sealed record ImageEntry(
     string? EntryAssembly,
     ImmutableArray<string> ProjectFiles,
@@ -29,6 +29,7 @@ internal sealed record ImageEntry(
         ".ps1",
     ];
 
+    /// <summary>Determines the entry point of the image that a stage produces.</summary>
     /// <param name="dockerfile">The Dockerfile.</param>
     /// <param name="stage">The stage that is built.</param>
     /// <param name="context">The build context, relative to the scanned root.</param>
@@ -42,16 +43,21 @@ internal sealed record ImageEntry(
             return new ImageEntry(null, projects.Files, [], null);
         }
 
-        ImmutableArray<string> words = entry is { Words.IsEmpty: false }
-            ? [.. entry.Words, .. entry.IsShell ? [] : command?.Words ?? []]
-            : start.Words;
+        var words = start.Words;
+        if (entry is { Words.IsEmpty: false, IsShell: false } && command is not null)
+        {
+            // Only the exec form of ENTRYPOINT receives CMD as its arguments.
+            words = words.AddRange(command.Words);
+        }
         var assembly = Assembly(words, projects.UsesDotnet || BaseIsDotnet(dockerfile, stage));
         return new ImageEntry(assembly, projects.Files, words, start.At);
     }
 
-    /// <summary>The assembly that a command line starts, or null when it starts something else or a variable hides it.</summary>
-    /// <param name="words">Words of the command line.</param>
-    /// <param name="isDotnetImage">True when the image is known to hold .NET, so that a bare executable may be an application host.</param>
+    /// <summary>
+    /// Returns the name of the .NET assembly that a command line starts, or null if there is none or it is unknown.
+    /// </summary>
+    /// <param name="words">The words of the command line.</param>
+    /// <param name="isDotnetImage">Whether the image is known to contain .NET, so that an executable may be a .NET app.</param>
     public static string? Assembly(ImmutableArray<string> words, bool isDotnetImage)
     {
         var flat = Flatten(words);
@@ -115,7 +121,7 @@ internal sealed record ImageEntry(
             || image.Contains("aspnet", StringComparison.OrdinalIgnoreCase);
     }
 
-    /// <summary>Words with those that hold a whole command line (<c>sh -c "…"</c>) split again.</summary>
+    /// <summary>Splits the words that contain a whole command line, as in <c>sh -c "…"</c>.</summary>
     private static List<string> Flatten(ImmutableArray<string> words)
     {
         var flat = new List<string>();

@@ -1,9 +1,9 @@
 namespace Spof.Manifests.Containers;
 
-/// <summary>Paths inside an image: absolute, with forward slashes.</summary>
+/// <summary>Provides operations on paths inside a container image, which are absolute and use forward slashes.</summary>
 internal static class ImagePath
 {
-    /// <summary>The absolute path that <paramref name="path"/> means in <paramref name="folder"/>; a drive letter is dropped.</summary>
+    /// <summary>Resolves a path against a folder to an absolute path, dropping any drive letter.</summary>
     public static string Combine(string folder, string path)
     {
         var slashed = path.Replace('\\', '/');
@@ -33,7 +33,7 @@ internal static class ImagePath
         return "/" + string.Join('/', parts);
     }
 
-    /// <summary>What remains of a path below a folder ("" for the folder itself), or null when it is not below it.</summary>
+    /// <summary>Returns a path relative to a folder: empty for the folder itself, or null if the path is outside it.</summary>
     public static string? Below(string folder, string path)
     {
         if (path == folder)

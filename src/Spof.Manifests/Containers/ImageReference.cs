@@ -1,11 +1,11 @@
 namespace Spof.Manifests.Containers;
 
-/// <summary>The name of an image as a manifest writes it.</summary>
+/// <summary>Provides operations on container image references.</summary>
 internal static class ImageReference
 {
     /// <summary>
-    /// The reference without account and password before its registry (<c>user:password@registry/app</c>), which no runtime accepts
-    /// but people write; a digest (<c>app@sha256:…</c>) stays.
+    /// Removes credentials from a reference such as <c>user:password@registry/app</c>. No runtime accepts this form, but it
+    /// occurs in manifests. A digest (<c>app@sha256:…</c>) is preserved.
     /// </summary>
     public static string WithoutUser(string image)
     {

@@ -1,16 +1,16 @@
 namespace Spof.Manifests.Containers;
 
-/// <summary>The .NET projects that an image holds, as its Dockerfile shows them.</summary>
-/// <param name="Files">Project files relative to the scanned root.</param>
-/// <param name="UsesDotnet">True when some stage that ends up in the image runs the dotnet command.</param>
+/// <summary>Represents the .NET projects that a Dockerfile builds into an image.</summary>
+/// <param name="Files">The project files, relative to the scanned root.</param>
+/// <param name="UsesDotnet">Whether any stage that contributes to the image runs the dotnet command.</param>
 internal sealed record PublishedProjects(ImmutableArray<string> Files, bool UsesDotnet)
 {
     private static readonly string[] Verbs = ["publish", "build", "run", "restore"];
     private static readonly string[] Extensions = [".csproj", ".fsproj", ".vbproj"];
 
     /// <summary>
-    /// Projects of <c>dotnet publish</c>; without one, those of build, then run, then restore, then copied project files when there
-    /// is just one. A path inside the image is followed back through the COPY that brought it.
+    /// Finds the projects passed to <c>dotnet publish</c>, falling back to <c>build</c>, <c>run</c>, <c>restore</c> and finally
+    /// the only copied project file. Image paths are mapped back to the repository through COPY instructions.
     /// </summary>
     public static PublishedProjects ProjectsOfStage(Dockerfile dockerfile, DockerfileStage stage, string context)
     {
@@ -45,6 +45,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
         return new PublishedProjects(copied.Count == 1 ? [copied[0]] : [], usesDotnet);
     }
 
+    /// <summary>Collects the projects that a RUN instruction passes to dotnet, and returns whether it runs dotnet.</summary>
     private static bool Collect(
         Dockerfile dockerfile,
         DockerfileStage stage,
@@ -101,7 +102,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
         return null;
     }
 
-    /// <summary>The file of the repository behind a path in the image, or null when no COPY brings it or a variable hides it.</summary>
+    /// <summary>Returns the repository file that is copied to an image path, or null if none is or the path is unknown.</summary>
     public static string? Origin(Dockerfile dockerfile, DockerfileStage stage, string imagePath, string context)
     {
         if (imagePath.Contains('$'))
@@ -123,7 +124,7 @@ internal sealed record PublishedProjects(ImmutableArray<string> Files, bool Uses
         return null;
     }
 
-    /// <summary>The path in the build context that a COPY puts at a path of the image, or null when it does not.</summary>
+    /// <summary>Returns the build context path that a COPY places at an image path, or null if it places nothing there.</summary>
     private static string? ImageSource(DockerfileCopy copy, string imagePath)
     {
         foreach (var source in copy.Sources)

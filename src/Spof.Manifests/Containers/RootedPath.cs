@@ -1,27 +1,27 @@
 namespace Spof.Manifests.Containers;
 
-/// <summary>Paths relative to the scanned root, with forward slashes; the root itself is the empty text.</summary>
+/// <summary>Provides operations on paths relative to the scanned root. Paths use forward slashes; the root is "".</summary>
 internal static class RootedPath
 {
-    /// <summary>The folder of a file.</summary>
+    /// <summary>Returns the folder that contains a file.</summary>
     public static string Folder(string path)
     {
         var slash = path.LastIndexOf('/');
         return slash < 0 ? "" : path[..slash];
     }
 
-    /// <summary>All folders that a file lies in, the root first.</summary>
+    /// <summary>Returns all ancestor folders of a file, starting with the root.</summary>
     public static IEnumerable<string> FoldersAround(string path) =>
         path.Index().Where(c => c.Item == '/').Select(c => path[..c.Index]).Prepend("");
 
     public static string Join(string folder, string name) => folder.Length == 0 ? name : $"{folder}/{name}";
 
-    /// <summary>The last segment.</summary>
+    /// <summary>Returns the last segment of a path.</summary>
     public static string FileName(string path) => path[(path.LastIndexOf('/') + 1)..];
 
     /// <summary>
-    /// The path, relative to the root, that <paramref name="path"/> means in <paramref name="folder"/>; null when it is absolute,
-    /// relative to the home folder, or leads out of the root.
+    /// Resolves <paramref name="path"/> against <paramref name="folder"/> to a path relative to the root. Returns null if the
+    /// path is absolute, relative to the home folder, or outside the root.
     /// </summary>
     public static string? Resolve(string folder, string path)
     {

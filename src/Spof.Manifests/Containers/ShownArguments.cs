@@ -3,11 +3,11 @@ using Spof.Text;
 namespace Spof.Manifests.Containers;
 
 /// <summary>
-/// Command lines as they may be shown: without passwords and accounts, whether given as pair, as the next word, or glued to an option.
+/// Redacts passwords and user names in command lines, whether written as a pair, as the next word or attached to an option.
 /// </summary>
 internal static class ShownArguments
 {
-    /// <summary>Options of database clients, caches and <c>curl</c> whose letter stands for a password or an account.</summary>
+    /// <summary>The short options that take a password or user name in database clients, cache clients and <c>curl</c>.</summary>
     private static readonly string[] SecretLetters = ["-p", "-a", "-u"];
 
     public static ImmutableArray<string> ArgumentsToShow(IReadOnlyList<string> words)
@@ -30,11 +30,11 @@ internal static class ShownArguments
 
         if (word.AsSpan().IndexOfAny(' ', '\n') >= 0)
         {
-            // "sh -c 'server --requirepass x'" has its options inside one word.
+            // In "sh -c 'server --requirepass x'", the options are inside a single word.
             return string.Join(' ', ArgumentsToShow(CommandWords.Split(Redaction.Text(word))));
         }
 
-        // The tools of MySQL take the password glued to the option.
+        // MySQL tools accept the password attached to the option, as in "-psecret".
         return word.Length > 2 && word[2] != '=' && word.StartsWith("-p", StringComparison.Ordinal)
             ? "-p" + Redaction.Mask
             : Redaction.Text(word);

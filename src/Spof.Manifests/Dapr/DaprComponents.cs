@@ -3,10 +3,10 @@ using Spof.Libraries;
 
 namespace Spof.Manifests.Dapr;
 
-/// <summary>The types of components, by the reference of Dapr 1.14.</summary>
+/// <summary>Creates Dapr component declarations, based on the component reference of Dapr 1.14.</summary>
 internal static partial class DaprComponents
 {
-    /// <summary>Where a component has the address of its server, best first.</summary>
+    /// <summary>The metadata keys that can hold a component's server address, in order of preference.</summary>
     private static readonly string[] AddressKeys =
     [
         "redisHost",
@@ -29,13 +29,19 @@ internal static partial class DaprComponents
         "vaultName",
     ];
 
-    /// <summary>Types that have no server of their own.</summary>
+    /// <summary>The component type segments that indicate a component without its own server.</summary>
     private static readonly string[] Local = ["in-memory", "sqlite", "localstorage", "cron", "local", "kubernetes", "middleware"];
 
-    /// <summary>Types of pub/sub whose messages wait for a subscriber. The queue of RabbitMQ goes with its last one, unless it is told to stay.</summary>
+    /// <summary>
+    /// The pub/sub types that retain messages while no subscriber is connected. RabbitMQ is not listed, because its queue is
+    /// deleted with the last subscriber unless configured otherwise.
+    /// </summary>
     private static readonly string[] Keeping = ["redis", "kafka", "servicebus", "eventhubs", "snssqs", "pulsar"];
 
-    /// <summary>By a word of the type. The host is that of a bare name, with <c>*</c> for it, or the only one.</summary>
+    /// <summary>
+    /// The server for each word in a component type. <c>Host</c> is either a fixed host or a pattern in which <c>*</c> stands for
+    /// an unqualified account name.
+    /// </summary>
     private static readonly (string Word, Server Server, bool ConnectsAtStart, string? Host)[] Servers =
     [
         ("redis", Server.Redis, true, null),
@@ -65,11 +71,12 @@ internal static partial class DaprComponents
         ("", Server.Tcp, false, null),
     ];
 
-    /// <param name="name">Its name.</param>
-    /// <param name="type">Such as <c>state.redis</c>.</param>
-    /// <param name="metadata">Its settings.</param>
-    /// <param name="at">Where it stands.</param>
-    /// <param name="ignoresErrors">True where the sidecar starts without it.</param>
+    /// <summary>Creates the declaration of a Dapr component.</summary>
+    /// <param name="name">The component name.</param>
+    /// <param name="type">The component type, such as <c>state.redis</c>.</param>
+    /// <param name="metadata">The component's metadata settings.</param>
+    /// <param name="at">The location of the component.</param>
+    /// <param name="ignoresErrors">Whether the sidecar starts even if the component fails to initialize.</param>
     public static DaprComponent Declare(
         string name,
         string type,
@@ -84,25 +91,23 @@ internal static partial class DaprComponents
             .OfType<Setting>()
             .Concat(metadata.Where(s => s.Key.StartsWith("ConnectionStrings__", StringComparison.Ordinal)))
             .FirstOrDefault();
-        if (address is null ? row.Host?.Contains('*') == false : address is { Endpoints: [], Plain: not null })
+        if (address is null && row.Host is { } fixedHost && !fixedHost.Contains('*'))
         {
-            address = SettingFactory.Create(
-                "host",
-                (address?.Plain?.Contains('.') == true ? null : row.Host?.Replace("*", address?.Plain, StringComparison.Ordinal))
-                    ?? address!.Plain!,
-                address?.Evidence ?? [at]
-            );
+            address = SettingFactory.Create("host", fixedHost, [at]);
+        }
+        else if (address is { Endpoints: [], Plain: { } hostOrAccount })
+        {
+            var host =
+                row.Host is null || hostOrAccount.Contains('.')
+                    ? hostOrAccount
+                    : row.Host.Replace("*", hostOrAccount, StringComparison.Ordinal);
+            address = SettingFactory.Create("host", host, address.Evidence);
         }
 
-        return new(
-            name,
-            type,
-            row.Server.Key,
-            type.Split('.').Any(Local.Contains)
-                ? null
-                : address ?? SettingFactory.Missing(name, $"the Dapr component '{name}' has no server address", [at]),
-            at
-        )
+        var serverAddress = type.Split('.').Any(Local.Contains)
+            ? null
+            : address ?? SettingFactory.Missing(name, $"the Dapr component '{name}' has no server address", [at]);
+        return new(name, type, row.Server.Key, serverAddress, at)
         {
             KeepsActorState = bool.TryParse(Named("actorStateStore")?.Plain, out var keeps) && keeps,
             KeepsMessages =
@@ -115,7 +120,10 @@ internal static partial class DaprComponents
         Setting? Named(string key) => metadata.FirstOrDefault(s => s.Key.Equals(key, StringComparison.OrdinalIgnoreCase));
     }
 
-    /// <summary>An address as the drivers of Go take it, in a form that those of .NET have. Dapr fills in the namespace of the sidecar.</summary>
+    /// <summary>
+    /// Converts an address in Go driver syntax to .NET syntax, and removes the <c>{namespace}</c> placeholder that Dapr replaces
+    /// with the sidecar's namespace.
+    /// </summary>
     public static string AsInDotNet(string text) =>
         GoAddress().Match(text) is { Success: true } found
             ? "Host=" + found.Groups["host"].Value

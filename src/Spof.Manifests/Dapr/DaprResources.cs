@@ -5,16 +5,18 @@ using Spof.Text;
 
 namespace Spof.Manifests.Dapr;
 
-/// <summary>The components, subscriptions and resiliency policies that a sidecar loads, in a cluster or from files.</summary>
-/// <param name="documents">The resources.</param>
-/// <param name="resolve">The text of an item of metadata that refers to a secret or a variable; null where that is not in the scanned files.</param>
+/// <summary>Reads the components, subscriptions and resiliency policies that a Dapr sidecar loads.</summary>
+/// <param name="documents">The Dapr resources, from a cluster or from files.</param>
+/// <param name="resolve">Resolves a metadata item that references a secret or variable. Returns null if it is not found.</param>
 internal sealed class DaprResources(IReadOnlyList<YamlNode> documents, Func<YamlNode, string?> resolve)
 {
     public const string Group = "dapr.io";
 
     public static string[] Kinds { get; } = ["Component", "HTTPEndpoint", "Subscription", "Resiliency"];
 
-    /// <summary>Secrets are looked for in the variables of the sidecar, and in the files of JSON among the resources.</summary>
+    /// <summary>
+    /// Loads resources from files. Secrets are resolved from the sidecar's variables, then from the other files.
+    /// </summary>
     public static DaprResources InFiles(IEnumerable<string> paths, Func<string, string?> variable, ManifestReading reading)
     {
         var documents = paths
@@ -22,14 +24,20 @@ internal sealed class DaprResources(IReadOnlyList<YamlNode> documents, Func<Yaml
             .Where(path => FileNames.IsYaml(path) || FileNames.IsJson(path))
             .SelectMany(path => reading.Files.Open(path)?.Yaml.Documents ?? [])
             .ToLookup(document => document["apiVersion"]?.Text?.StartsWith(Group, StringComparison.Ordinal) == true);
-        return new([.. documents[true]], item =>
-            (item["envRef"] ?? item.Find("secretKeyRef", "name"))?.Text is not { } name
-                ? null
-                : variable(name)
-                    ?? documents[false]
-                        .Select(secrets => (secrets[name] ?? secrets.Find(name.Split(':', '.')))?.Text)
-                        .FirstOrDefault(text => text is not null)
-        );
+        return new([.. documents[true]], ResolveSecret);
+
+        string? ResolveSecret(YamlNode item)
+        {
+            if ((item["envRef"] ?? item.Find("secretKeyRef", "name"))?.Text is not { } name)
+            {
+                return null;
+            }
+
+            return variable(name)
+                ?? documents[false]
+                    .Select(secrets => (secrets[name] ?? secrets.Find(name.Split(':', '.')))?.Text)
+                    .FirstOrDefault(text => text is not null);
+        }
     }
 
     public DaprSidecar SidecarOf(string appId, Evidence at)
@@ -78,17 +86,19 @@ internal sealed class DaprResources(IReadOnlyList<YamlNode> documents, Func<Yaml
         where policy is not { HasRetry: false, HasTimeout: false, HasCircuitBreaker: false }
         select KeyValuePair.Create($"{kind.Key}/{target.Name}", policy);
 
-    /// <summary>Of each sort the policy that a target names, else the most specific default. Retries without a number go on for ever.</summary>
+    /// <summary>
+    /// Resolves each policy kind to the policy that a target names, or else to the most specific default. A retry policy without
+    /// a maximum retries indefinitely.
+    /// </summary>
     private static Resilience Policy(YamlNode resource, YamlNode? names, string[] defaults)
     {
-        var (retry, seconds) = (
-            Find("retries", "retry", "Retry"),
-            DurationText.Seconds(Find("timeouts", "timeout", "Timeout")?.Text)
-        );
-        var retries =
-            retry is null ? 0
-            : retry["maxRetries"]?.Integer is >= 0 and var most ? most
-            : (int?)null;
+        var retry = Find("retries", "retry", "Retry");
+        var seconds = DurationText.Seconds(Find("timeouts", "timeout", "Timeout")?.Text);
+        int? retries = 0;
+        if (retry is not null)
+        {
+            retries = retry["maxRetries"]?.Integer is >= 0 and var maxRetries ? maxRetries : null;
+        }
         return new()
         {
             HasRetry = retries != 0,

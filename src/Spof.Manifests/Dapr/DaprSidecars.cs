@@ -6,7 +6,7 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Dapr;
 
-/// <summary>Finds the sidecars and the control plane of Dapr among workloads.</summary>
+/// <summary>Finds Dapr sidecars and control plane services among workloads.</summary>
 internal static class DaprSidecars
 {
     private static readonly string[] Parts =
@@ -18,8 +18,8 @@ internal static class DaprSidecars
     ];
 
     /// <summary>
-    /// Null for a pod that does not ask for one. A repository often has a resource once for the cluster and once for a developer's machine: the one nearest to the
-    /// pod counts.
+    /// Returns the sidecar of a pod, or null if the pod does not enable Dapr. A resource is often defined both for the cluster
+    /// and for local development. The cluster definition nearest to the pod is used.
     /// </summary>
     public static DaprSidecar? OfPod(
         KubernetesObject source,
@@ -65,78 +65,81 @@ internal static class DaprSidecars
         );
     }
 
-    /// <summary>In Compose each is a service by itself, in the network of its program or told its name. By the id of the program.</summary>
+    /// <summary>
+    /// Returns the sidecars of a Compose project by the workload ID of their application. In Compose, a sidecar is a separate
+    /// service that shares the application's network or is configured with its host name.
+    /// </summary>
     public static Dictionary<string, DaprSidecar> OfServices(
         IEnumerable<(ComposeService Service, ContainerView View)> services,
         ComposeContext context,
         ManifestReading reading
-    ) =>
-        (
-            from one in services
-            where one.View.ImageName == "daprd" || one.View.Runs("daprd")
-            let appId = Option(one.View, "app-id")
-            where appId is not null
-            let program = one.Service.Node["network_mode"]?.Text?.Split("service:") is ["", var shared]
-                ? shared
-                : Option(one.View, "app-channel-address") ?? appId
-            let folder = "/"
-                + (Option(one.View, "resources-path") ?? Option(one.View, "components-path"))?.TrimStart('.').Trim('/')
-                + "/"
-            let paths = from mount in one.Service.Mounts
-            where mount.Source is not null
-            from path in reading.Files.In(mount.Source!).Append(mount.Source!)
-            where
-                $"{mount.Target.TrimEnd('/')}/{path[mount.Source!.Length..].TrimStart('/')}".StartsWith(
-                    folder,
-                    StringComparison.Ordinal
-                )
-            select path
-            select (
-                Program: context.Id(program),
-                DaprResources
-                    .InFiles(paths, one.View.ValueOf, reading)
-                    .SidecarOf(appId, ComposeContext.At(one.Service.At, $"{one.Service.Name}:")) with
-                {
-                    WorkloadId = one.Service.Id,
-                }
-            )
-        )
-            .DistinctBy(found => found.Program)
-            .ToDictionary();
+    )
+    {
+        var sidecars = new Dictionary<string, DaprSidecar>();
+        foreach (var (service, view) in services)
+        {
+            var isSidecar = view.ImageName == "daprd" || view.Runs("daprd");
+            if (!isSidecar || Option(view, "app-id") is not { } appId)
+            {
+                continue;
+            }
 
-    /// <summary>A workload of the control plane as what it is; any other as it is. Placement and the scheduler need a majority.</summary>
+            var applicationService = service.Node["network_mode"]?.Text?.Split("service:") is ["", var networkOwner]
+                ? networkOwner
+                : Option(view, "app-channel-address") ?? appId;
+            var resourcesPath = Option(view, "resources-path") ?? Option(view, "components-path");
+            var resourcesFolder = "/" + resourcesPath?.TrimStart('.').Trim('/') + "/";
+            var sidecar = DaprResources
+                .InFiles(FindMountedFiles(service, resourcesFolder, reading), view.ValueOf, reading)
+                .SidecarOf(appId, ComposeContext.At(service.At, $"{service.Name}:"));
+            sidecars.TryAdd(context.Id(applicationService), sidecar with { WorkloadId = service.Id });
+        }
+
+        return sidecars;
+    }
+
+    /// <summary>Returns the repository files that a service mounts under a folder of its container.</summary>
+    private static IEnumerable<string> FindMountedFiles(
+        ComposeService service,
+        string containerFolder,
+        ManifestReading reading
+    ) =>
+        from mount in service.Mounts
+        where mount.Source is not null
+        from path in reading.Files.In(mount.Source!).Append(mount.Source!)
+        let containerPath = $"{mount.Target.TrimEnd('/')}/{path[mount.Source!.Length..].TrimStart('/')}"
+        where containerPath.StartsWith(containerFolder, StringComparison.Ordinal)
+        select path;
+
+    /// <summary>
+    /// Marks a Dapr control plane workload as a coordination service and returns other workloads unchanged. The placement and
+    /// scheduler services require a quorum.
+    /// </summary>
     public static WorkloadDeclaration Recognise(WorkloadDeclaration workload)
     {
+        if (workload.Containers is not [{ Image: { } image } container, ..] || !image.Contains("dapr", StringComparison.Ordinal))
+        {
+            return workload;
+        }
+
+        var programNames = container.Arguments.Take(1).Append(ImageName.Short(image));
         if (
-            workload.Containers is not [{ Image: { } image } container, ..]
-            || !image.Contains("dapr", StringComparison.Ordinal)
-            || Array.Find(Parts, part =>
-                container
-                    .Arguments.Take(1)
-                    .Append(ImageName.Short(image))
-                    .Any(word => part == "Dapr " + RootedPath.FileName(word))
-            )
-                is not { } technology
+            Array.Find(Parts, service => programNames.Any(name => service == "Dapr " + RootedPath.FileName(name)))
+            is not { } technology
         )
         {
             return workload;
         }
 
+        var style = technology is DaprSidecar.Placement or DaprSidecar.Scheduler
+            ? ReplicationStyle.Quorum
+            : ReplicationStyle.MultiPrimary;
         return workload with
         {
             Kind = ComponentKind.Coordination,
             Technology = technology,
             InstanceFix = new("Run each Dapr control plane service with three replicas: set 'global.ha.enabled' in its chart."),
-            Replication =
-                workload.Instances.Max == 1
-                    ? null
-                    : new()
-                    {
-                        Style = technology is DaprSidecar.Placement or DaprSidecar.Scheduler
-                            ? ReplicationStyle.Quorum
-                            : ReplicationStyle.MultiPrimary,
-                        Failover = Failover.Automatic,
-                    },
+            Replication = workload.Instances.Max == 1 ? null : new() { Style = style, Failover = Failover.Automatic },
         };
     }
 

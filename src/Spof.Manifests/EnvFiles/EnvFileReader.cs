@@ -3,15 +3,16 @@ using System.Text;
 namespace Spof.Manifests.EnvFiles;
 
 /// <summary>
-/// Reads the env files of Compose: <c>NAME=value</c>, <c>NAME: value</c>, <c>export</c>, comments, quotes. Values in single quotes
-/// are taken literally; all others are interpolated with the variables above them and with those of the project.
+/// Reads Compose env files, with support for <c>NAME=value</c>, <c>NAME: value</c>, <c>export</c>, comments and quotes.
+/// Single-quoted values are literal. All others are interpolated with the project's variables and those on earlier lines.
 /// </summary>
 internal static class EnvFileReader
 {
-    /// <param name="path">Relative to the scanned root.</param>
-    /// <param name="text">The content.</param>
-    /// <param name="outer">Variables known before this file is read; null for none.</param>
-    /// <param name="isRaw">True for <c>format: raw</c>: values are kept as they are, quotes and dollar signs included.</param>
+    /// <summary>Parses an env file. Errors are returned in <see cref="EnvFile.Gaps"/>.</summary>
+    /// <param name="path">The path relative to the scanned root.</param>
+    /// <param name="text">The content of the file.</param>
+    /// <param name="outer">Looks up variables that are defined outside this file, or null if there are none.</param>
+    /// <param name="isRaw">Whether to keep values verbatim, including quotes and dollar signs (<c>format: raw</c>).</param>
     public static EnvFile Read(string path, string text, Func<string, Variable?>? outer = null, bool isRaw = false)
     {
         var reading = new Reading(path, text, outer, isRaw);
@@ -126,7 +127,9 @@ internal static class EnvFileReader
             return new Variable(name, expanded.Text, expanded.UnknownReason, at);
         }
 
-        /// <summary>Reads up to the closing quote, over lines if need be; null without one, with the position unchanged.</summary>
+        /// <summary>
+        /// Reads a quoted value, which may span lines. Returns null without advancing if the quote is not closed.
+        /// </summary>
         private string? Quoted(char quote)
         {
             var value = new StringBuilder();

@@ -1,9 +1,9 @@
 namespace Spof.Manifests.EnvFiles;
 
-/// <summary>A text after its variables were replaced.</summary>
-/// <param name="Text">The text; variables that nobody sets stay in it as <c>${NAME}</c>.</param>
-/// <param name="UnknownReason">Why a part of it is not known; null when all of it is.</param>
-/// <param name="Hops">Where the variables that were used are set, in order of use, each once.</param>
+/// <summary>Represents text in which variable references have been expanded.</summary>
+/// <param name="Text">The expanded text. Unset variables remain as <c>${NAME}</c>.</param>
+/// <param name="UnknownReason">The reason why part of the text is unknown, or null if it is fully known.</param>
+/// <param name="Hops">The distinct definitions of the referenced variables, in order of use.</param>
 internal sealed record InterpolatedText(string Text, string? UnknownReason, ImmutableArray<Evidence> Hops)
 {
     public bool IsKnown => UnknownReason is null;

@@ -2,29 +2,32 @@ using System.Text;
 
 namespace Spof.Manifests.EnvFiles;
 
-/// <summary>How a literal dollar sign is written.</summary>
+/// <summary>Specifies how a format escapes a literal dollar sign.</summary>
 internal enum DollarEscape
 {
-    /// <summary>Compose and its env files: <c>$$</c>.</summary>
+    /// <summary>The escape is <c>$$</c>, as in Compose files and env files.</summary>
     Doubled,
 
-    /// <summary>Dockerfiles: <c>\$</c>.</summary>
+    /// <summary>The escape is <c>\$</c>, as in Dockerfiles.</summary>
     Backslash,
 }
 
 /// <summary>
-/// Replaces <c>$VAR</c>, <c>${VAR}</c>, <c>${VAR:-default}</c>, <c>${VAR-default}</c>, <c>${VAR:?error}</c>, <c>${VAR?error}</c>,
-/// <c>${VAR:+alternative}</c> and <c>${VAR+alternative}</c>, defaults nested.
-/// A variable that no file sets and that has no default is unknown. Compose would put an empty text there; whoever starts the
-/// project most likely sets the variable, so an empty text would be a guess.
+/// Expands <c>$VAR</c>, <c>${VAR}</c>, <c>${VAR:-default}</c>, <c>${VAR-default}</c>, <c>${VAR:?error}</c>, <c>${VAR?error}</c>,
+/// <c>${VAR:+alternative}</c> and <c>${VAR+alternative}</c>, including nested defaults.
 /// </summary>
+/// <remarks>
+/// A variable that no file sets and that has no default is treated as unknown. Compose would substitute an empty string, but the
+/// variable is most likely set in the shell that starts the project.
+/// </remarks>
 internal static class Interpolation
 {
     private const int MaxDepth = 32;
 
-    /// <param name="text">The text as written.</param>
-    /// <param name="lookup">Gives the variable of a name, or null when nobody sets it.</param>
-    /// <param name="escape">How the format writes a literal dollar sign.</param>
+    /// <summary>Expands the variable references in a string.</summary>
+    /// <param name="text">The text to expand.</param>
+    /// <param name="lookup">Returns the variable with a given name, or null if it is not set.</param>
+    /// <param name="escape">The way in which the format escapes a literal dollar sign.</param>
     public static InterpolatedText Expand(string text, Func<string, Variable?> lookup, DollarEscape escape = DollarEscape.Doubled)
     {
         if (!text.Contains('$'))
@@ -212,7 +215,7 @@ internal static class Interpolation
             return at;
         }
 
-        /// <summary>The brace that closes the one at <paramref name="open"/>, or -1; only braces after a dollar sign nest.</summary>
+        /// <summary>Returns the index of the matching closing brace, or -1. Only braces that follow a dollar sign nest.</summary>
         private int ClosingBrace(int open, int end)
         {
             var depth = 1;

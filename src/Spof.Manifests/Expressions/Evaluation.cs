@@ -5,11 +5,11 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Expressions;
 
-/// <summary>One deployment while it is evaluated: how unknowns spread, what it may still spend, and what it could not do.</summary>
-/// <param name="reading">The scan.</param>
-/// <param name="symbols">The unknowns of all deployments, which may refer to each other.</param>
-/// <param name="format">Name of the format for people.</param>
-/// <param name="start">Where the deployment begins.</param>
+/// <summary>Holds the state of evaluating one deployment: unknown values, the remaining resource budget and gaps.</summary>
+/// <param name="reading">The current manifest scan.</param>
+/// <param name="symbols">The unknown values, shared by all deployments because they can reference each other.</param>
+/// <param name="format">The display name of the format.</param>
+/// <param name="start">The location at which the deployment begins.</param>
 internal sealed class Evaluation(ManifestReading reading, Symbols symbols, string format, SourcePosition start)
 {
     private const int MaxDepth = 2 * Budget.MaxDepth;
@@ -32,10 +32,10 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
 
     public HashSet<Gap> Gaps { get; } = [];
 
-    /// <summary>Paths of the files that were read.</summary>
+    /// <summary>The paths of the files that were opened.</summary>
     public HashSet<string> Read { get; } = [];
 
-    /// <summary>The file at a path of the tree; null where there is none.</summary>
+    /// <summary>Opens a scanned file and records it as an input. Returns null if there is no such file.</summary>
     public ManifestFile? Open(string? path)
     {
         if (path is null || Files.Open(path) is not { } file)
@@ -58,7 +58,7 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
             Subject = GapSubject.Rendering,
         };
 
-    /// <summary>Does what declares resources. Where it fails, nobody knows what that would have deployed; the rest goes on.</summary>
+    /// <summary>Runs a step that declares resources. A failure is recorded as a gap and evaluation continues.</summary>
     public void Try(SourcePosition? at, Action step)
     {
         var isOutermost = _depth == 0;
@@ -84,7 +84,7 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         }
     }
 
-    /// <summary>Computes a value; where that fails, it is a gap and the value is unknown.</summary>
+    /// <summary>Computes a value. If that fails, records a gap and returns an unknown value.</summary>
     public Value Guard(SourcePosition? at, Func<Value> compute)
     {
         try
@@ -99,7 +99,7 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         }
     }
 
-    /// <summary>Null where it fails.</summary>
+    /// <summary>Computes a value, or returns null without recording a gap if that fails.</summary>
     public Value? Attempt(Func<Value?> compute)
     {
         try
@@ -126,18 +126,21 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         }
     }
 
-    /// <summary>An input that nobody gives. Where that matters, it is told as the reason.</summary>
+    /// <summary>Creates the unknown value of an input that is not supplied. Its reason is reported only if it matters.</summary>
     public Value Missing(string kind, string name, SourcePosition? at) =>
         symbols.Unknown($"{start} {name}", $"{kind} '{name}' has no value", name) with
         {
             At = at,
         };
 
-    /// <summary>Calls a function. Of unknown arguments it makes an unknown; one that is a list, a map or a text with marks keeps what is known of it.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="arguments">Its arguments.</param>
-    /// <param name="function">Gives null where there is no such function.</param>
-    /// <param name="isShallow">True where it does not look at what lies in lists and maps.</param>
+    /// <summary>
+    /// Calls a function. Unknown arguments make the result unknown, but a list, map or string with placeholders keeps its known
+    /// parts.
+    /// </summary>
+    /// <param name="name">The function name.</param>
+    /// <param name="arguments">The evaluated arguments.</param>
+    /// <param name="function">The implementation, which returns null if the function is not supported.</param>
+    /// <param name="isShallow">Whether the function ignores the contents of lists and maps.</param>
     public Value Apply(string name, Value[] arguments, Func<Value[], Value?> function, bool isShallow = false)
     {
         var doubted = Array.FindAll(arguments, a => (isShallow ? a.Unknown : Budget.Walk(a).AnyDoubt) is not null);
@@ -194,7 +197,7 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         }
     }
 
-    /// <summary>True for the exceptions that a function throws for arguments that it does not accept.</summary>
+    /// <summary>Determines whether an exception indicates that a function rejected its arguments.</summary>
     public static bool IsWrongArgument(Exception exception) =>
         exception
             is ArgumentException
@@ -203,22 +206,30 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
                 or ArithmeticException
                 or InvalidOperationException;
 
-    /// <summary>One of two; where the condition is not known, what both have in common.</summary>
+    /// <summary>Evaluates a conditional. If the condition is unknown, merges the values of both branches.</summary>
     public Value Choose(Value condition, Func<Value> then, Func<Value> otherwise)
     {
-        var chosen = condition.Truth is { } truth
-            ? truth
-                ? then()
-                : otherwise()
-            : Attempt(then) is not { } one
-                ? otherwise()
-                : Attempt(otherwise) is { } other
-                    ? Either(condition, Budget.Walk(one), Budget.Walk(other))
-                    : one;
+        Value chosen;
+        if (condition.Truth is { } truth)
+        {
+            chosen = truth ? then() : otherwise();
+        }
+        else if (Attempt(then) is not { } thenValue)
+        {
+            chosen = otherwise();
+        }
+        else if (Attempt(otherwise) is { } elseValue)
+        {
+            chosen = Either(condition, Budget.Walk(thenValue), Budget.Walk(elseValue));
+        }
+        else
+        {
+            chosen = thenValue;
+        }
         return chosen.At is null ? chosen with { At = condition.At } : chosen;
     }
 
-    /// <summary>"Or" where true decides, "and" where false does; what follows the deciding operand is not asked.</summary>
+    /// <summary>Evaluates a short-circuiting OR if <paramref name="deciding"/> is true, or an AND if it is false.</summary>
     public Value Decide(bool deciding, IEnumerable<Value> operands)
     {
         var result = (Value)!deciding;
@@ -236,13 +247,23 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         return result;
     }
 
-    /// <summary>True for an unknown text that cannot be empty: a part of it is known, or it is the attribute of a resource.</summary>
+    /// <summary>Determines whether an unknown string is nonempty because it is partly known or is a resource attribute.</summary>
     public bool IsFilled(Value value) => value.IsOpaque && symbols.Only(value) is not { Resource: null };
 
-    public Value AreEqual(Value one, Value other, Func<Value, Value, bool> equals) =>
-        one.IsOpaque && one.Text == other.Text ? true
-        : Differs(one, other) || Differs(other, one) ? new(false, one.At)
-        : Apply("==", [one, other], a => equals(a[0], a[1]));
+    public Value AreEqual(Value one, Value other, Func<Value, Value, bool> equals)
+    {
+        if (one.IsOpaque && one.Text == other.Text)
+        {
+            return true;
+        }
+
+        if (Differs(one, other) || Differs(other, one))
+        {
+            return new(false, one.At);
+        }
+
+        return Apply("==", [one, other], a => equals(a[0], a[1]));
+    }
 
     public Value Not(Value operand) => operand.Truth is { } truth ? new(!truth, operand.At) : symbols.Below(operand, "!");
 
@@ -258,7 +279,7 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         return Join(by, Value.ListOf(text.Split(old)).Items);
     }
 
-    /// <summary>What a text of JSON or YAML says.</summary>
+    /// <summary>Parses a JSON or YAML string into a value.</summary>
     /// <inheritdoc cref="Secrets.Decode" path="/param"/>
     public Value Decode(Value text, bool isResource = false) =>
         text.Encoded ?? (symbols.Only(text) is not null ? text : Secrets.Decode(text, Parse, isResource));
@@ -276,6 +297,7 @@ internal sealed class Evaluation(ManifestReading reading, Symbols symbols, strin
         (blank.IsNull && (value.IsList || value.IsObject) && value.Unknown is null)
         || (blank.Data is null or "" && IsFilled(value));
 
+    /// <summary>Merges the values of both branches of a conditional whose condition is unknown.</summary>
     private Value Either(Value condition, Value one, Value other)
     {
         var doubt = new Doubt(condition.Unknown!.Reason);

@@ -2,51 +2,48 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Expressions;
 
-/// <summary>Evaluates expressions. A language says what its names and functions mean.</summary>
+/// <summary>Evaluates expressions. Derived classes define the names and functions of a specific language.</summary>
 internal abstract class Evaluator(Evaluation evaluation)
 {
     protected Evaluation Evaluation { get; } = evaluation;
 
     protected Symbols Symbols => Evaluation.Symbols;
 
-    /// <exception cref="EvaluationException">It has no value.</exception>
-    public Value Evaluate(Expression expression, Scope? scope) =>
-        expression is Literal literal
-            ? literal.Value
-            : Evaluation.Nested(() =>
-                expression switch
-                {
-                    Variable variable => scope?.Find(variable.Name)
-                        ?? Resolve(variable.Name)
-                        ?? throw new EvaluationException("an undeclared name is used here"),
-                    MemberAccess access => Find(Evaluate(access.Target, scope), Evaluate(access.Key, scope))
-                        ?? (
-                            access.IsSafe
-                                ? Value.Null
-                                : throw new EvaluationException("a nonexistent attribute or item is used here")
-                        ),
-                    Conditional choice => Evaluation.Choose(
-                        Condition(choice.Condition, scope),
-                        () => Evaluate(choice.Then, scope),
-                        () => Evaluate(choice.Else, scope)
-                    ),
-                    ListExpression list => EvaluateAll(list.Items, scope),
-                    ObjectExpression properties => EvaluateObject(properties, scope),
-                    For loop => EvaluateLoop(loop, scope),
-                    Lambda lambda => new(
-                        new Func<Value[], Value>(given =>
-                            Evaluate(
-                                lambda.Body,
-                                lambda.Parameters.Zip(given).Aggregate(scope, (outer, p) => new(p.First, p.Second, outer))
-                            )
-                        )
-                    ),
-                    Call call => Operate(call, scope) ?? Invoke(call, scope),
-                    _ => throw Operands.Wanted("a value"),
-                }
-            );
+    /// <summary>Evaluates an expression with the given loop and lambda variables in scope.</summary>
+    /// <exception cref="EvaluationException">The expression cannot be evaluated.</exception>
+    public Value Evaluate(Expression expression, Scope? scope)
+    {
+        if (expression is Literal literal)
+        {
+            return literal.Value;
+        }
 
-    /// <summary>Null for a name that is not declared.</summary>
+        return Evaluation.Nested(() =>
+            expression switch
+            {
+                Variable variable => scope?.Find(variable.Name)
+                    ?? Resolve(variable.Name)
+                    ?? throw new EvaluationException("an undeclared name is used here"),
+                MemberAccess access => Find(Evaluate(access.Target, scope), Evaluate(access.Key, scope))
+                    ?? (
+                        access.IsSafe ? Value.Null : throw new EvaluationException("a nonexistent attribute or item is used here")
+                    ),
+                Conditional choice => Evaluation.Choose(
+                    Condition(choice.Condition, scope),
+                    () => Evaluate(choice.Then, scope),
+                    () => Evaluate(choice.Else, scope)
+                ),
+                ListExpression list => EvaluateAll(list.Items, scope),
+                ObjectExpression properties => EvaluateObject(properties, scope),
+                For loop => EvaluateLoop(loop, scope),
+                Lambda lambda => CreateClosure(lambda, scope),
+                Call call => Operate(call, scope) ?? Invoke(call, scope),
+                _ => throw Operands.Wanted("a value"),
+            }
+        );
+    }
+
+    /// <summary>Returns the value of a name, or null if the name is not declared.</summary>
     protected abstract Value? Resolve(string name);
 
     protected abstract Value Invoke(Call call, Scope? scope);
@@ -60,22 +57,25 @@ internal abstract class Evaluator(Evaluation evaluation)
     protected virtual Value EvaluateProperty(Property property, Scope? scope) =>
         Evaluate(property.Value, scope).PlacedAt(property.At);
 
-    /// <summary>An attribute or item; null where it is known that there is none.</summary>
-    protected virtual Value? Find(Value target, Value key) =>
-        target.Data switch
+    /// <summary>Returns an attribute or item of a value, or null if it is known not to exist.</summary>
+    protected virtual Value? Find(Value target, Value key)
+    {
+        if (key.Unknown is not null && target.Map?.ContainsKey(key.Text ?? "") != true)
         {
-            _ when key.Unknown is not null && target.Map?.ContainsKey(key.Text ?? "") != true => FindAny(target, key),
+            return FindAny(target, key);
+        }
+
+        var member = target.Data switch
+        {
             LazyObject lazy => lazy.Find(key.String),
             ValueMap map => map.GetValueOrDefault(key.String) ?? map.GetValueOrDefault(Evaluation.Secrets.Reveal(key.String)),
-            List<Value> items when int.TryParse(key.Text, out var index) => items.ElementAtOrDefault(index) is var item
-            && target.Unknown is not null
-            && item is { Unknown: null, Text: not null }
-                ? null
-                : item,
+            List<Value> items when int.TryParse(key.Text, out var index) => FindListItem(target, items, index),
             _ => null,
-        } ?? (target.Unknown is null ? null : Symbols.Below(target, key.Text));
+        };
+        return member ?? (target.Unknown is null ? null : Symbols.Below(target, key.Text));
+    }
 
-    /// <summary>Keys and items of what a loop runs over; of what is not known, one that stands for all.</summary>
+    /// <summary>Returns the keys and items that a loop iterates over. An unknown source yields one unknown pair.</summary>
     protected virtual IEnumerable<(Value Key, Value Item)> Each(Value source) =>
         source.Data switch
         {
@@ -99,11 +99,30 @@ internal abstract class Evaluator(Evaluation evaluation)
         return all;
     }
 
-    /// <summary>What stands under a key that is not known: any of a few entries.</summary>
-    private Value FindAny(Value target, Value key) =>
-        (target.Map?.Values.ToList() ?? target.Items) is { Count: > 0 and < 10 } all && target.Unknown is null
-            ? all.Aggregate((one, other) => Evaluation.Choose(key, () => one, () => other))
-            : Symbols.Below(target.IsOpaque ? target : key, "item");
+    private Value CreateClosure(Lambda lambda, Scope? scope)
+    {
+        Func<Value[], Value> invoke = arguments =>
+            Evaluate(lambda.Body, lambda.Parameters.Zip(arguments).Aggregate(scope, (outer, p) => new(p.First, p.Second, outer)));
+        return new(invoke);
+    }
+
+    /// <summary>Returns an item by index. In a partly unknown list, the position of a known scalar is not reliable.</summary>
+    private static Value? FindListItem(Value list, List<Value> items, int index)
+    {
+        var item = items.ElementAtOrDefault(index);
+        return list.Unknown is not null && item is { Unknown: null, Text: not null } ? null : item;
+    }
+
+    /// <summary>Looks up an unknown key by merging all entries of a small collection, or else returns an unknown value.</summary>
+    private Value FindAny(Value target, Value key)
+    {
+        if ((target.Map?.Values.ToList() ?? target.Items) is { Count: > 0 and < 10 } candidates && target.Unknown is null)
+        {
+            return candidates.Aggregate((one, other) => Evaluation.Choose(key, () => one, () => other));
+        }
+
+        return Symbols.Below(target.IsOpaque ? target : key, "item");
+    }
 
     private Value EvaluateObject(ObjectExpression expression, Scope? scope)
     {
@@ -142,13 +161,21 @@ internal abstract class Evaluator(Evaluation evaluation)
             }
         }
 
-        var result = loop.Key is null
-            ? Value.ListOf(made.Select(m => m.Value))
-            : Value.MapOf(loop.Groups ? made.GroupBy(m => m.Key, m => m.Value, (key, all) => (key, Value.ListOf(all))) : made);
+        Value result;
+        if (loop.Key is null)
+        {
+            result = Value.ListOf(made.Select(m => m.Value));
+        }
+        else
+        {
+            result = Value.MapOf(
+                loop.Groups ? made.GroupBy(m => m.Key, m => m.Value, (key, all) => (key, Value.ListOf(all))) : made
+            );
+        }
         return (result with { At = source.At }).DependingOn(doubt);
     }
 
-    /// <summary>Null for what is no operator.</summary>
+    /// <summary>Evaluates an operator, or returns null if the call is not an operator.</summary>
     private Value? Operate(Call call, Scope? scope) =>
         call.Name switch
         {

@@ -3,9 +3,9 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Expressions;
 
-/// <summary>What the grammars of HCL, Bicep and ARM expressions share: blanks and comments, words, numbers, operators, and where an error stands.</summary>
-/// <param name="text">What is read.</param>
-/// <param name="start">Where it begins; null for what the tool brings along.</param>
+/// <summary>Parses the syntax that HCL, Bicep and ARM expressions share: comments, identifiers, numbers and operators.</summary>
+/// <param name="text">The source text.</param>
+/// <param name="start">The position of the text, or null for a template that is built into this tool.</param>
 internal abstract class ExpressionParser(string text, SourcePosition? start)
 {
     private static readonly (string Sign, int Level)[] Operators =
@@ -30,7 +30,7 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
 
     private (int Index, int Lines, int LineStart) _counted;
 
-    /// <summary>The declarations that could not be read.</summary>
+    /// <summary>The errors of the declarations that could not be parsed.</summary>
     public List<EvaluationException> Errors { get; } = [];
 
     protected string Text { get; } = text.Replace("\r\n", "\n", StringComparison.Ordinal);
@@ -43,10 +43,10 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
 
     protected char Current => Index < Text.Length ? Text[Index] : '\0';
 
-    /// <summary>True where nothing but blanks stands before the next sign on its line.</summary>
+    /// <summary>Whether the next token is the first on its line, or the end of the text was reached.</summary>
     protected bool StartsLine => Peek() == '\0' || Text.AsSpan(0, Index).TrimEnd(" \t") is [] or [.., '\n'];
 
-    /// <summary>True where a minus or a bracket here begins the next item of a list.</summary>
+    /// <summary>Whether a minus sign or bracket at the current position starts the next item of a list.</summary>
     protected virtual bool StartsItem => false;
 
     protected SourcePosition? Here()
@@ -63,7 +63,7 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
 
     protected EvaluationException Expected(string what) => new($"{what} is expected here", Here());
 
-    /// <summary>Reads all declarations of a file. After an error it goes on at the next line that begins with a letter.</summary>
+    /// <summary>Reads all declarations of a file. After an error, resumes at the next line that starts with a letter.</summary>
     protected void ReadDeclarations(Action readOne)
     {
         const int MaxErrors = 20;
@@ -86,7 +86,7 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
         }
     }
 
-    /// <summary>The next sign that is no blank and no comment; NUL at the end.</summary>
+    /// <summary>Skips whitespace and comments and returns the next character, or '\0' at the end of the text.</summary>
     protected char Peek()
     {
         while (true)
@@ -111,7 +111,7 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
 
     protected bool Take(string sign) => Sees(sign) && TakeHere(sign);
 
-    /// <summary>Takes a sign that follows without any blank.</summary>
+    /// <summary>Consumes a token only if it starts at the current position, without skipping whitespace.</summary>
     protected bool TakeHere(string sign)
     {
         var isThere = Rest.StartsWith(sign);
@@ -121,7 +121,7 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
 
     protected void Expect(string sign) => Before(sign, sign);
 
-    /// <summary>Gives what was just read, after taking the sign that must follow it.</summary>
+    /// <summary>Consumes a required token and returns the value that was parsed before it.</summary>
     protected T Before<T>(T read, string sign) => Take(sign) ? read : throw Expected($"'{sign}'");
 
     protected virtual bool IsInWord(char c) => char.IsLetterOrDigit(c) || c == '_';
@@ -139,7 +139,7 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
         return Text[from..Index];
     }
 
-    /// <summary>Items that commas or line breaks separate, and the sign that ends them.</summary>
+    /// <summary>Reads items separated by commas or line breaks, and consumes the closing token.</summary>
     protected List<T> ReadItems<T>(string end, Func<T> readOne)
     {
         var items = new List<T>();
@@ -169,13 +169,13 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
                 : first
         );
 
-    /// <summary>A choice, with the conversion that its language asks for.</summary>
+    /// <summary>Applies the language's type conversion rules to a conditional expression.</summary>
     protected virtual Expression Typed(Conditional choice) => choice;
 
-    /// <summary>An operand that is no number and no constant.</summary>
+    /// <summary>Reads an operand other than a number, Boolean or null literal.</summary>
     protected abstract Expression ReadOperand();
 
-    /// <summary>The attributes, items and methods that follow an operand.</summary>
+    /// <summary>Reads the member accesses, indexers and method calls that follow an operand.</summary>
     protected abstract Expression ReadAccesses(Expression target);
 
     protected string CodePoint(ReadOnlySpan<char> digits) =>
@@ -206,19 +206,34 @@ internal abstract class ExpressionParser(string text, SourcePosition? start)
         }
 
         var at = Here();
-        var constant =
-            char.IsAsciiDigit(Current) ? ReadNumber()
-            : Take("true") ? true
-            : Take("false") ? false
-            : Take("null") ? Value.Null
-            : null;
+        var constant = TryReadConstant();
         if (constant is null)
         {
             return ReadAccesses(ReadOperand());
         }
 
-        TakeHere("()"); // In ARM JSON they are functions.
+        TakeHere("()"); // In ARM templates, true, false and null are functions.
         return new Literal(constant with { At = at });
+    }
+
+    private Value? TryReadConstant()
+    {
+        if (char.IsAsciiDigit(Current))
+        {
+            return ReadNumber();
+        }
+
+        if (Take("true"))
+        {
+            return true;
+        }
+
+        if (Take("false"))
+        {
+            return false;
+        }
+
+        return Take("null") ? Value.Null : null;
     }
 
     private Value ReadNumber()

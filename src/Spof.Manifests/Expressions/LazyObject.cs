@@ -2,17 +2,20 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Expressions;
 
-/// <summary>A resource or module whose members are evaluated when they are first asked for. One that fails, or needs itself, is a gap and unknown.</summary>
+/// <summary>
+/// Represents a resource or module whose members are evaluated on first access. A member that fails or depends on itself is
+/// reported as a gap and becomes unknown.
+/// </summary>
 internal sealed class LazyObject(Evaluation evaluation, StringComparer? names = null)
 {
     private readonly Dictionary<string, Member> _members = new(names);
 
-    /// <summary>What a member is that nobody has set; null where there are no others.</summary>
+    /// <summary>Computes the value of a member that is undeclared or null. Null if the object has no such members.</summary>
     public Func<string, Value>? Otherwise { get; set; }
 
     public IEnumerable<string> Names => _members.Keys;
 
-    /// <summary>A member that is declared; null for all others.</summary>
+    /// <summary>Gets the value of a declared member, or null if the member is not declared.</summary>
     public Value? this[string name]
     {
         get

@@ -3,7 +3,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Expressions;
 
-/// <summary>Values as operators and functions take them. A list or map that is unknown holds what is known to be, or may be, in it.</summary>
+/// <summary>
+/// Converts values to the types that operators and functions require. An unknown list or map holds the items that it is known to
+/// contain or may contain.
+/// </summary>
 internal static class Operands
 {
     private const double LargestWhole = 9e18;
@@ -14,65 +17,100 @@ internal static class Operands
 
         public bool IsObject => value.Data is ValueMap or LazyObject;
 
-        /// <summary>True for a scalar that is not known, and for a value of which not even the type is.</summary>
+        /// <summary>Whether the value is an unknown scalar, or a value whose type is also unknown.</summary>
         public bool IsOpaque => value is { Unknown: not null, Text: not null };
 
         public string String => value.Text ?? throw Wanted("a string");
 
-        public double Number =>
-            value.Data is long whole ? whole
-            : double.TryParse(value.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number
-            : throw Wanted("a number");
+        public double Number
+        {
+            get
+            {
+                if (value.Data is long integer)
+                {
+                    return integer;
+                }
 
-        /// <summary>Terraform computes with so many digits that 100 × 0.07 is 7.</summary>
+                return double.TryParse(value.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+                    ? number
+                    : throw Wanted("a number");
+            }
+        }
+
+        /// <summary>The value as a decimal, which matches Terraform's precision: 100 × 0.07 is exactly 7.</summary>
         public decimal Decimal => value.Data as long? ?? (decimal)value.Number;
 
         public int Whole => checked((int)value.Number);
 
-        /// <summary>Null where it is not known.</summary>
-        public bool? Truth =>
-            value.Unknown is not null
-                ? null
-                : value.Data as bool? ?? (bool.TryParse(value.Text, out var flag) ? flag : throw Wanted("a boolean"));
+        /// <summary>The value as a Boolean, or null if it is unknown.</summary>
+        public bool? Truth
+        {
+            get
+            {
+                if (value.Unknown is not null)
+                {
+                    return null;
+                }
+
+                return value.Data as bool? ?? (bool.TryParse(value.Text, out var flag) ? flag : throw Wanted("a boolean"));
+            }
+        }
 
         public List<Value> List => value.Data as List<Value> ?? (value.IsOpaque ? [value] : throw Wanted("a list"));
 
-        public ValueMap Object =>
-            value.Data is LazyObject lazy
-                ? Value.MapOf(lazy.Names.Select(name => (name, lazy[name]!))).Entries
-                : value.Map ?? (value.IsOpaque ? [] : throw Wanted("an object"));
+        public ValueMap Object
+        {
+            get
+            {
+                if (value.Data is LazyObject lazy)
+                {
+                    return Value.MapOf(lazy.Names.Select(name => (name, lazy[name]!))).Entries;
+                }
 
-        /// <summary>Why it, or anything in it, is not known. It must have been walked.</summary>
+                return value.Map ?? (value.IsOpaque ? [] : throw Wanted("an object"));
+            }
+        }
+
+        /// <summary>The first unknown in the value or its items, or null. Call <see cref="Budget.Walk(Value)"/> first.</summary>
         public Doubt? AnyDoubt =>
             value.Unknown
             ?? (value.Map?.Values ?? value.Data as IEnumerable<Value>)
                 ?.Select(part => part.AnyDoubt)
                 .FirstOrDefault(doubt => doubt is not null);
 
-        /// <summary>As the value of a key that stands there; the place where it is written itself stays known.</summary>
-        public Value PlacedAt(SourcePosition? at) =>
-            at is null
-                ? value
-                : value with
-                {
-                    At =
-                        (value.At?.ValueAt ?? value.At) is { } origin && (origin.Path, origin.Line) != (at.Path, at.Line)
-                            ? at with
-                            {
-                                ValueAt = origin,
-                            }
-                            : at,
-                };
+        /// <summary>Returns the value located at the key that it is assigned to, keeping its own position as the origin.</summary>
+        public Value PlacedAt(SourcePosition? at)
+        {
+            if (at is null)
+            {
+                return value;
+            }
+
+            if ((value.At?.ValueAt ?? value.At) is { } origin && (origin.Path, origin.Line) != (at.Path, at.Line))
+            {
+                return value with { At = at with { ValueAt = origin } };
+            }
+
+            return value with
+            {
+                At = at,
+            };
+        }
     }
 
-    public static Value FromNumber(double number) =>
-        !double.IsFinite(number) ? throw Wanted("a finite number")
-        : double.IsInteger(number) && Math.Abs(number) < LargestWhole ? (Value)(long)number
-        : (Value)number;
+    public static Value FromNumber(double number)
+    {
+        if (!double.IsFinite(number))
+        {
+            throw Wanted("a finite number");
+        }
+
+        return double.IsInteger(number) && Math.Abs(number) < LargestWhole ? (Value)(long)number : (Value)number;
+    }
 
     public static EvaluationException Wanted(string what) => new($"{what} is expected here");
 
-    /// <summary>A text that is the same for the same data.</summary>
+    /// <summary>Returns a key that is equal for values with equal data.</summary>
     public static string Identity(Value value) =>
         value.Data switch
         {
@@ -82,7 +120,7 @@ internal static class Operands
             _ => Templates.GoText.ToJson(value),
         };
 
-    /// <summary>The items of all lists in it, however deep they lie. It must have been walked.</summary>
+    /// <summary>Flattens nested lists recursively. Pass the value to <see cref="Budget.Walk(Value)"/> first.</summary>
     public static Value Flatten(Value value)
     {
         if (!value.IsList)
@@ -98,7 +136,7 @@ internal static class Operands
         };
     }
 
-    /// <summary>Later objects win; what stands before one that is not known may be overwritten by it.</summary>
+    /// <summary>Merges objects; later ones win. An unknown object makes earlier Boolean and integer entries unknown.</summary>
     public static Value Merge(IEnumerable<Value> objects, Func<Value, Value, Value>? both = null)
     {
         var merged = new ValueMap();
@@ -119,7 +157,7 @@ internal static class Operands
     }
 }
 
-/// <summary>A set of Terraform: sorted and without doubles; a loop takes each item as its own key.</summary>
+/// <summary>Represents a Terraform set, which is sorted and has no duplicates. In a loop, each item is its own key.</summary>
 internal sealed class ValueSet(IEnumerable<Value> items)
     : List<Value>(
         items

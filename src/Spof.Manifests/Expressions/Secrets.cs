@@ -4,26 +4,28 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Expressions;
 
 /// <summary>
-/// Keeps sensitive inputs, and everything that is computed from them, out of the values of a deployment. A value holds a mark in place of
-/// each secret text, so no name, ID or message can contain the text. The value is still known: functions and conditions get the text.
+/// Keeps sensitive inputs, and everything computed from them, out of the values of a deployment. Each secret string is replaced
+/// by a placeholder, so no name, ID or message can contain it. Functions and conditions still receive the real string.
 /// </summary>
-/// <param name="symbols">Creates the marks.</param>
-/// <param name="budget">Pays for expanding them.</param>
+/// <param name="symbols">The table that creates the placeholders.</param>
+/// <param name="budget">The budget that is charged for expanding placeholders.</param>
 internal sealed class Secrets(Symbols symbols, Budget budget)
 {
-    /// <summary>A shorter input, such as a zone or a count, is not treated as a secret.</summary>
+    /// <summary>The minimum length of a secret. Shorter inputs, such as a zone or a count, are not masked.</summary>
     private const int ShortestInput = 4;
 
-    /// <summary>A shorter number is a count or a port.</summary>
+    /// <summary>The minimum length of a secret number. Shorter numbers are assumed to be counts or ports.</summary>
     private const int ShortestNumber = 6;
 
-    /// <summary>Returns a sensitive input with marks in place of its known texts. Keys and Booleans stay.</summary>
+    /// <summary>Replaces the known strings in a sensitive input with placeholders. Keys and Booleans are unchanged.</summary>
     public Value Hide(Value input) =>
         budget
             .Walk(input)
             .Copy(scalar => scalar.Unknown is null && Reveal(scalar.Text)?.Length >= ShortestInput ? HideScalar(scalar) : scalar);
 
-    /// <summary>Records that the texts in a value are secret as settings. They may still be the names and hosts of resources.</summary>
+    /// <summary>
+    /// Records that the strings in a value must be hidden in settings. They may still name resources and hosts.
+    /// </summary>
     public Value HideInSettings(Value value) =>
         budget
             .Walk(value)
@@ -37,14 +39,14 @@ internal sealed class Secrets(Symbols symbols, Budget budget)
                 return scalar;
             });
 
-    /// <summary>True if the text contains one that <see cref="HideInSettings"/> has recorded.</summary>
+    /// <summary>Determines whether the text contains a string that <see cref="HideInSettings"/> recorded.</summary>
     public bool HoldsSecretSetting(string text)
     {
         budget.Spend((long)symbols.SecretSettings.Count * (1 + (text.Length / 256)));
         return symbols.SecretSettings.Any(secret => text.Contains(secret, StringComparison.OrdinalIgnoreCase));
     }
 
-    /// <summary>Returns the real text, to compare it or to look it up. The result must not become a value or an output.</summary>
+    /// <summary>Returns the unmasked text for a comparison or lookup. The result must not become a value or an output.</summary>
     [return: NotNullIfNotNull(nameof(text))]
     public string? Reveal(string? text)
     {
@@ -58,12 +60,14 @@ internal sealed class Secrets(Symbols symbols, Budget budget)
     }
 
     /// <summary>
-    /// Calls a function. If the arguments hold secrets, it runs twice: on the real texts for the result, and on the marks. The parts on
-    /// which both runs agree need no secret and stay readable. All other parts of the result are secrets.
+    /// Calls a function. If the arguments contain secrets, it runs twice: on the real strings and on the placeholders. The parts
+    /// on which both results agree do not depend on a secret and stay readable. All other parts of the result are masked.
     /// </summary>
-    /// <param name="arguments">Values that were walked, unless <paramref name="isShallow"/> is true.</param>
-    /// <param name="function">Returns null if there is no such function.</param>
-    /// <param name="isShallow">True if the function does not look at the items of lists and maps, which then keep their marks.</param>
+    /// <param name="arguments">
+    /// The arguments. Unless the call is shallow, call <see cref="Budget.Walk(Value)"/> on them first.
+    /// </param>
+    /// <param name="function">The implementation, which returns null if the function is not supported.</param>
+    /// <param name="isShallow">Whether the function ignores the contents of lists and maps, which then stay masked.</param>
     public Value? Compute(Value[] arguments, Func<Value[], Value?> function, bool isShallow = false)
     {
         if (!symbols.HasSecrets || !Array.Exists(arguments, a => isShallow ? HoldsSecret(a.Text) : HoldsSecret(a)))
@@ -77,10 +81,10 @@ internal sealed class Secrets(Symbols symbols, Budget budget)
         return real is null ? marked : Combine(budget.Walk(marked ?? Value.Null), budget.Walk(real));
     }
 
-    /// <summary>Parses a text. The scalars of a document that is a secret as a whole are secrets; its keys are not.</summary>
-    /// <param name="text">JSON or YAML.</param>
-    /// <param name="parse">Parses a text.</param>
-    /// <param name="isResource">True for a part of a resource's definition, whose names and hosts stay readable.</param>
+    /// <summary>Parses a document. If the whole document is a secret, its scalars become secrets but its keys do not.</summary>
+    /// <param name="text">The JSON or YAML text.</param>
+    /// <param name="parse">The function that parses the text.</param>
+    /// <param name="isResource">Whether the text is part of a resource definition, whose names and hosts stay readable.</param>
     public Value Decode(Value text, Func<Value, Value> parse, bool isResource)
     {
         if (text.Text?.Length != 2 || !HoldsSecret(text.Text))
@@ -104,7 +108,7 @@ internal sealed class Secrets(Symbols symbols, Budget budget)
         }
     }
 
-    /// <summary>Copies a value with its keys and texts changed.</summary>
+    /// <summary>Copies a value, applying a transformation to all of its keys and strings.</summary>
     private static Value MapTexts(Value value, Func<string, string> change) =>
         value.Data switch
         {
@@ -153,7 +157,7 @@ internal sealed class Secrets(Symbols symbols, Budget budget)
         return MapTexts(real.Copy(HideScalar), symbols.MarkKnownParts);
     }
 
-    /// <summary>Keeps the start and the end that both texts share, such as the name in <c>lower("Orders-${secret}")</c>.</summary>
+    /// <summary>Masks all but the common prefix and suffix, such as the name in <c>lower("Orders-${secret}")</c>.</summary>
     private string CombineTexts(string marked, string real)
     {
         var start = marked.AsSpan().CommonPrefixLength(real);

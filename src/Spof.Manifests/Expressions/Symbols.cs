@@ -3,19 +3,20 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Expressions;
 
-/// <summary>Something that is not known before the deployment.</summary>
-/// <param name="Label">What people may call it; empty where it has no name.</param>
-/// <param name="Reason">Why it is not known.</param>
-/// <param name="Resource">Key of the resource whose attribute it is; null for all else.</param>
+/// <summary>Describes a value that is not known until deployment, or a masked secret.</summary>
+/// <param name="Label">The display name, or an empty string if the value has none.</param>
+/// <param name="Reason">The reason why the value is unknown.</param>
+/// <param name="Resource">The key of the resource if the value is one of its attributes; otherwise, null.</param>
 internal sealed record Symbol(string Label, string Reason, string? Resource = null)
 {
-    /// <summary>The text that the mark stands for if it is a secret; null for an unknown. See <see cref="Secrets"/>.</summary>
+    /// <summary>The real string if the value is a secret, or null if it is unknown. See <see cref="Secrets"/>.</summary>
     public string? Secret { get; init; }
 }
 
 /// <summary>
-/// Gives each unknown one character of the private use planes of Unicode, its mark. A mark passes through formatting, joining and encoding, so that a connection
-/// string that was put together from parts still tells its database, and two names that are made of the same unknown are the same.
+/// Assigns each unknown value a placeholder, which is one character from the Unicode private use planes. Placeholders survive
+/// formatting, concatenation and encoding. A composed connection string therefore still identifies its database, and two names
+/// built from the same unknown value compare equal.
 /// </summary>
 internal sealed partial class Symbols
 {
@@ -27,22 +28,22 @@ internal sealed partial class Symbols
     private readonly List<Symbol> _all = [];
     private readonly Dictionary<string, Value> _byIdentity = [];
 
-    /// <summary>True once a mark stands for a secret.</summary>
+    /// <summary>Whether any placeholder represents a secret.</summary>
     public bool HasSecrets { get; private set; }
 
-    /// <summary>The texts that <see cref="Secrets.HideInSettings"/> has recorded in all deployments.</summary>
+    /// <summary>The strings that <see cref="Secrets.HideInSettings"/> recorded, across all deployments.</summary>
     public HashSet<string> SecretSettings { get; } = [];
 
     public static bool HasMark(string? text) => text.AsSpan().ContainsAnyInRange('\uDB80', '\uDBFF');
 
-    /// <summary>The same value for the same identity.</summary>
+    /// <summary>Returns the unknown value for an identity. Equal identities return the same value.</summary>
     public Value Unknown(string identity, string reason, string label = "") => ValueOf(identity, new(label, reason));
 
-    /// <summary>An attribute that a resource gets when it is deployed.</summary>
+    /// <summary>Returns the unknown value of a resource attribute that is assigned during deployment.</summary>
     public Value Reference(string resource, string attribute, string reason = "it is known only after deployment") =>
         ValueOf($"{resource} {attribute}", new(attribute, reason, resource));
 
-    /// <summary>An attribute or item of what is not known.</summary>
+    /// <summary>Returns the unknown value of an attribute or item of another unknown value.</summary>
     public Value Below(Value unknown, string? key) =>
         Only(unknown) is { Resource: { } resource } symbol
             ? Reference(resource, key ?? "", symbol.Reason)
@@ -51,7 +52,7 @@ internal sealed partial class Symbols
                 At = unknown.At,
             };
 
-    /// <summary>The unknown that a value consists of; null for all others.</summary>
+    /// <summary>Returns the symbol if a value is exactly one placeholder of an unknown; otherwise, null.</summary>
     public Symbol? Only(Value value) =>
         value.Data is string { Length: 2 } text ? In(text).FirstOrDefault(symbol => symbol.Secret is null) : null;
 
@@ -60,34 +61,34 @@ internal sealed partial class Symbols
     public string Replace(string text, Func<Symbol, string> by) =>
         HasMark(text) ? Mark().Replace(text, mark => by(SymbolOf(mark))) : text;
 
-    /// <summary>A scalar that is unknown if, and only if, it holds the mark of an unknown.</summary>
+    /// <summary>Returns the scalar, flagged as unknown if and only if it contains the placeholder of an unknown.</summary>
     public Value ByMarks(Value scalar) =>
         scalar with
         {
             Unknown = In(scalar.Text).FirstOrDefault(s => s.Secret is null) is { } symbol ? new(symbol.Reason) : null,
         };
 
-    /// <summary>Returns the mark that stands for a secret. Equal texts have the same mark.</summary>
+    /// <summary>Returns the placeholder for a secret. Equal strings have the same placeholder.</summary>
     public string MarkSecret(string text)
     {
         HasSecrets = true;
         return ValueOf("\0" + text, new("", "it is sensitive") { Secret = text }).String;
     }
 
-    /// <summary>Replaces the marks of secrets by their texts, and keeps those of unknowns.</summary>
+    /// <summary>Replaces the placeholders of secrets with their real strings and keeps those of unknowns.</summary>
     public string ExpandSecrets(string text) => Mark().Replace(text, mark => SymbolOf(mark).Secret ?? mark.Value);
 
-    /// <summary>Replaces each nonempty part of a text that lies between marks by the mark of a secret.</summary>
+    /// <summary>Replaces each run of literal text between placeholders with the placeholder of a secret.</summary>
     public string MarkKnownParts(string text) => KnownPart().Replace(text, part => MarkSecret(part.Value));
 
-    /// <summary>A name as it may be shown: without what is not known of it or is sensitive.</summary>
+    /// <summary>Formats a name for display by removing its unknown and secret parts.</summary>
     public string Shown(string? text)
     {
         var known = Mark().Replace(text ?? "", "");
         return known == text ? known : known.Replace("--", "-", StringComparison.Ordinal).Trim('-', '_', '.', ':', ' ');
     }
 
-    /// <summary>A text that was cut may end in half a mark.</summary>
+    /// <summary>Matches a placeholder, including one whose surrogate pair was split by truncation.</summary>
     [GeneratedRegex(MarkPattern + "?")]
     private static partial Regex Mark();
 

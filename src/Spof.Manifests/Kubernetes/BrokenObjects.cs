@@ -2,10 +2,10 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Recognises files that were meant to hold Kubernetes objects and cannot be read as such, so that their fault is told.</summary>
+/// <summary>Recognizes malformed files that appear to contain Kubernetes objects, so that their errors are reported.</summary>
 internal static class BrokenObjects
 {
-    /// <summary>True for a file that cannot be parsed and whose text shows the keys <c>apiVersion</c> and <c>kind</c>.</summary>
+    /// <summary>Determines whether a file fails to parse but contains the keys <c>apiVersion</c> and <c>kind</c>.</summary>
     public static bool IsBroken(ManifestFile file)
     {
         if (file.Yaml.Break is null)
@@ -17,7 +17,7 @@ internal static class BrokenObjects
         return HasKey(file.Text, "apiVersion", isJson) && HasKey(file.Text, "kind", isJson);
     }
 
-    /// <summary>A gap for a document with the body of an object (a kind of workload or its name, and a spec) and no valid header.</summary>
+    /// <summary>Returns a gap for a document that looks like a workload but lacks a valid apiVersion and kind, or null.</summary>
     public static Gap? WithoutHeader(ManifestFile file)
     {
         foreach (var document in file.Yaml.Documents)
@@ -42,7 +42,7 @@ internal static class BrokenObjects
         return null;
     }
 
-    /// <summary>True when the key starts a line, or stands in quotes anywhere in JSON.</summary>
+    /// <summary>Determines whether a key starts a line in YAML, or appears in quotes anywhere in JSON.</summary>
     private static bool HasKey(string text, string key, bool isJson)
     {
         for (

@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>The objects that a pod refers to for its variables and volumes.</summary>
+/// <summary>Finds the objects that a pod references in its environment variables and volumes.</summary>
 internal static class ConfigurationObjects
 {
     private const string Secret = "Secret";
@@ -8,8 +8,8 @@ internal static class ConfigurationObjects
     private const string Claim = "PersistentVolumeClaim";
 
     /// <summary>Returns the ConfigMaps and Secrets that the running containers use.</summary>
-    /// <param name="ns">Namespace of the pod.</param>
-    /// <param name="podSpec">Specification of the pod.</param>
+    /// <param name="ns">The namespace of the pod.</param>
+    /// <param name="podSpec">The pod spec.</param>
     public static IEnumerable<SharedPart> ObjectsUsedByPod(string ns, YamlNode podSpec) =>
         GetReferences(podSpec["containers"]?.Items ?? [], podSpec["volumes"]?.Items ?? [])
             .Where(r => r.Kind != Claim)
@@ -22,11 +22,13 @@ internal static class ConfigurationObjects
             .DistinctBy(p => p.Id);
 
     /// <summary>Returns the references that are not optional, once for each object and for each missing key.</summary>
-    /// <param name="ns">Namespace of the pod.</param>
-    /// <param name="podSpec">Specification of the pod.</param>
+    /// <param name="ns">The namespace of the pod.</param>
+    /// <param name="podSpec">The pod spec.</param>
     /// <param name="objects">The objects of the deployment target.</param>
-    /// <param name="values">The keys of its ConfigMaps and Secrets.</param>
-    /// <param name="claimTemplates">The <c>volumeClaimTemplates</c> of a StatefulSet, which replace volumes; otherwise null.</param>
+    /// <param name="values">The contents of the target's ConfigMaps and Secrets.</param>
+    /// <param name="claimTemplates">
+    /// The <c>volumeClaimTemplates</c> of a StatefulSet, which replace volumes; otherwise null.
+    /// </param>
     public static IEnumerable<RequiredObject> GetRequiredObjects(
         string ns,
         YamlNode podSpec,
@@ -47,7 +49,7 @@ internal static class ConfigurationObjects
             objects.Find(reference.Kind, ns, reference.Name) is not null
             || (reference.Kind == Secret && objects.CreatesSecret(ns, reference.Name));
 
-        // An object without any key is a placeholder that something else fills.
+        // An object without any keys is assumed to be a placeholder that is populated later.
         string? FindMissingKey(Reference reference) =>
             reference.Source["key"]?.Text is { } key
             && values.ValuesOfObject(reference.Kind, ns, reference.Name) is [_, ..] declared

@@ -3,13 +3,13 @@ using Spof.Text;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>One value of a ConfigMap or Secret. The text of a Secret is for parsing in memory and must not be kept.</summary>
-/// <param name="Key">Key in the object.</param>
-/// <param name="Text">The value; null when it is binary or no valid base64.</param>
-/// <param name="IsSecret">True when it comes from a Secret.</param>
-/// <param name="At">Where the value stands.</param>
-/// <param name="FirstLine">Position of the first line of the text; null when the text is not written as it is (base64).</param>
-/// <param name="Evidence">The key, without the value.</param>
+/// <summary>Represents one entry of a ConfigMap or Secret. The text of a Secret may be parsed but must not be stored.</summary>
+/// <param name="Key">The key of the entry.</param>
+/// <param name="Text">The value, or null if it is binary or is not valid base64.</param>
+/// <param name="IsSecret">Whether the entry comes from a Secret.</param>
+/// <param name="At">The location of the value.</param>
+/// <param name="FirstLine">The position of the first line of the text, or null if the text is base64-encoded.</param>
+/// <param name="Evidence">The evidence, which contains the key but not the value.</param>
 internal sealed record ConfigurationValue(
     string Key,
     string? Text,
@@ -22,15 +22,18 @@ internal sealed record ConfigurationValue(
 /// <summary>Looks up the values of ConfigMaps and Secrets.</summary>
 internal sealed class ConfigurationValues(ObjectSet objects)
 {
-    /// <summary>Objects whose values are kept at once. In a large cluster most serve one workload, and all of them would burden the collector to the end.</summary>
+    /// <summary>
+    /// The maximum number of cached objects. In a large cluster most objects serve a single workload, so caching all of them
+    /// would only add garbage collection pressure.
+    /// </summary>
     private const int MostKept = 256;
 
     private readonly Dictionary<(string, string, string), IReadOnlyList<ConfigurationValue>?> _read = [];
 
-    /// <summary>All values of an object in the order of the file; null when no manifest declares it.</summary>
-    /// <param name="kind">ConfigMap or Secret.</param>
-    /// <param name="ns">Namespace.</param>
-    /// <param name="name">Name.</param>
+    /// <summary>Returns the entries of an object in file order, or null if no manifest declares the object.</summary>
+    /// <param name="kind">The kind, "ConfigMap" or "Secret".</param>
+    /// <param name="ns">The namespace of the object.</param>
+    /// <param name="name">The name of the object.</param>
     public IReadOnlyList<ConfigurationValue>? ValuesOfObject(string kind, string ns, string name)
     {
         if (_read.Count > MostKept)

@@ -3,13 +3,13 @@ using Spof.Manifests.Proxies;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>A container with what only this reader needs to know of it.</summary>
-/// <param name="Declaration">What goes into the model.</param>
-/// <param name="View">The container as clustering and proxies see it.</param>
-/// <param name="NamedPorts">Numbers of its named ports.</param>
-/// <param name="HostPorts">Ports that it opens on its node for callers outside, with the place of each.</param>
-/// <param name="Missing">Configuration that it mounts and that is not in the scanned files.</param>
-/// <param name="Unknowns">What could not be known.</param>
+/// <summary>Represents a parsed container, including details that only the Kubernetes reader needs.</summary>
+/// <param name="Declaration">The declaration that is added to the model.</param>
+/// <param name="View">The view that cluster and proxy detection use.</param>
+/// <param name="NamedPorts">The port numbers by port name.</param>
+/// <param name="HostPorts">The ports that the container exposes on its node, with their locations.</param>
+/// <param name="Missing">The mounted configuration files that are not in the scanned files.</param>
+/// <param name="Unknowns">The values that could not be determined.</param>
 internal sealed record ContainerReading(
     ContainerDeclaration Declaration,
     ContainerView View,
@@ -24,9 +24,10 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
 {
     private readonly MountedFiles _mounted = new(configuration);
 
-    /// <param name="workload">The object that makes the pod.</param>
-    /// <param name="instances">How many of it run.</param>
-    /// <param name="podSpec">Specification of the pod.</param>
+    /// <summary>Reads the containers of a pod, followed by its init containers.</summary>
+    /// <param name="workload">The object that creates the pod.</param>
+    /// <param name="instances">The number of pods.</param>
+    /// <param name="podSpec">The pod spec.</param>
     public IReadOnlyList<ContainerReading> Read(KubernetesObject workload, Count instances, YamlNode podSpec)
     {
         var containers = new List<ContainerReading>();
@@ -35,7 +36,7 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
             containers.Add(Container(workload, instances, podSpec, container, isInit: false));
         }
 
-        // An init container that restarts always is a sidecar: it runs beside the others (Kubernetes 1.29).
+        // An init container with restartPolicy Always is a sidecar that runs alongside the others (Kubernetes 1.29).
         foreach (var container in podSpec["initContainers"]?.Items ?? [])
         {
             containers.Add(Container(workload, instances, podSpec, container, container["restartPolicy"]?.Text != "Always"));
@@ -84,7 +85,7 @@ internal sealed class ContainerReader(ObjectSet objects, ConfigurationValues con
             Image = image,
             Arguments = arguments,
             Variable = variables.Find,
-            // Base64 has no lines of its own to point at.
+            // Base64-encoded files are skipped because they have no source lines to report.
             Files =
             [
                 .. files

@@ -1,12 +1,12 @@
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Objects that are not read and deploy something: those that fetch manifests from elsewhere, those that order resources of a cloud, and
-/// every other one with containers.
+/// Identifies unsupported Kubernetes objects that deploy something: those that fetch manifests from elsewhere, those that
+/// provision cloud resources, and any others that have containers.
 /// </summary>
 internal static class DeployingKinds
 {
-    /// <summary>Endings of the API groups whose objects are resources of a cloud.</summary>
+    /// <summary>The suffixes of the API groups whose objects are cloud resources.</summary>
     private static readonly (string Group, string Format)[] Clouds =
     [
         ("crossplane.io", "Crossplane"),
@@ -16,7 +16,7 @@ internal static class DeployingKinds
         ("cnrm.cloud.google.com", "Config Connector"),
     ];
 
-    /// <summary>Groups of Crossplane that describe resources and order none.</summary>
+    /// <summary>The Crossplane API groups that define resource types but do not provision resources.</summary>
     private static readonly string[] Descriptions =
     [
         "apiextensions.crossplane.io",
@@ -24,7 +24,7 @@ internal static class DeployingKinds
         "meta.pkg.crossplane.io",
     ];
 
-    /// <returns>Null for an object that deploys nothing by itself.</returns>
+    /// <summary>Returns the name of the tool or format that deploys an object, or null if the object deploys nothing.</summary>
     public static string? FormatOfObject(string group, string kind, YamlNode node) =>
         (group, kind) switch
         {
@@ -32,11 +32,25 @@ internal static class DeployingKinds
             ("serving.knative.dev", "Service") => "Knative",
             ("template.openshift.io" or "", "Template") => "OpenShift template",
             ("core.oam.dev", "Application") => "KubeVela",
-            _ when Descriptions.Contains(group, StringComparer.Ordinal) => null,
-            _ when Array.Find(Clouds, c => group == c.Group || group.EndsWith("." + c.Group, StringComparison.Ordinal)).Format
-                    is { } cloud => cloud,
-            _ when (node.Find("spec", "template", "spec", "containers") ?? node.Find("spec", "containers")) is YamlSequence =>
-                kind,
-            _ => null,
+            _ => InferFormat(group, kind, node),
         };
+
+    private static string? InferFormat(string group, string kind, YamlNode node)
+    {
+        if (Descriptions.Contains(group, StringComparer.Ordinal))
+        {
+            return null;
+        }
+
+        if (
+            Array.Find(Clouds, c => group == c.Group || group.EndsWith("." + c.Group, StringComparison.Ordinal)).Format is
+            { } cloudFormat
+        )
+        {
+            return cloudFormat;
+        }
+
+        var containers = node.Find("spec", "template", "spec", "containers") ?? node.Find("spec", "containers");
+        return containers is YamlSequence ? kind : null;
+    }
 }

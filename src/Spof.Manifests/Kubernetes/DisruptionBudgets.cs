@@ -3,12 +3,12 @@ namespace Spof.Manifests.Kubernetes;
 /// <summary>Finds the PodDisruptionBudget that covers the pods of a workload.</summary>
 internal sealed class DisruptionBudgets(ObjectSet objects)
 {
-    // By the first label they ask for; budgets that ask by expressions only stand under an empty label.
+    // Indexed by the first label of the selector. Selectors that have only matchExpressions use an empty label.
     private readonly ILookup<(string, string, string), KubernetesObject> _byLabel = objects
         .OfKind("PodDisruptionBudget")
         .ToLookup(b => FirstLabel(b.Namespace, b.Spec?.Find("selector", "matchLabels")?.Entries ?? []));
 
-    /// <returns>What it states; null without one.</returns>
+    /// <summary>Returns the PodDisruptionBudget that selects pods with the given labels, or null if there is none.</summary>
     public DisruptionBudget? BudgetForPods(string ns, YamlNode? labels)
     {
         var candidates = (labels?.Entries ?? [])
@@ -37,7 +37,7 @@ internal sealed class DisruptionBudgets(ObjectSet objects)
         return null;
     }
 
-    /// <summary>A budget counts the pods of all workloads that it selects together.</summary>
+    /// <summary>Sets the total pod count on each PodDisruptionBudget that selects several workloads.</summary>
     public static IReadOnlyList<WorkloadReading> WithSharedBudgets(List<WorkloadReading> workloads)
     {
         var covered = workloads

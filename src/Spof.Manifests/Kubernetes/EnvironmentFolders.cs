@@ -5,19 +5,20 @@ using static Spof.Model.EnvironmentNames;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Tells environments apart that lie side by side in a repository: folders with the names of environments (<c>k8s/staging</c> and
-/// <c>k8s/production</c>), and files whose names differ only in one (<c>api.staging.yaml</c> and <c>api.production.yaml</c>), that
-/// define the same object. Each is deployed without the others; what lies outside of them belongs to all.
+/// Separates environments that are stored side by side and define the same object, either in folders (<c>k8s/staging</c> and
+/// <c>k8s/production</c>) or in file names (<c>api.staging.yaml</c> and <c>api.production.yaml</c>). Each environment is deployed
+/// without the others. All remaining files belong to every environment.
 /// </summary>
 internal sealed class EnvironmentFolders
 {
     private readonly string _environment;
 
-    /// <summary>Environments by the folder that they are folders of, or by the name that their files share.</summary>
+    /// <summary>The environment names by parent folder, or by the name pattern that their files share.</summary>
     private readonly Dictionary<string, HashSet<string>> _byParent = new(StringComparer.Ordinal);
 
-    /// <param name="files">Files with Kubernetes objects.</param>
-    /// <param name="environment">Environment that the scan asks about.</param>
+    /// <summary>Indexes the environments in the paths of the given files.</summary>
+    /// <param name="files">The files that contain Kubernetes objects.</param>
+    /// <param name="environment">The environment to analyze.</param>
     public EnvironmentFolders(IReadOnlyList<ManifestFile> files, string environment)
     {
         _environment = environment;
@@ -45,8 +46,8 @@ internal sealed class EnvironmentFolders
     }
 
     /// <summary>
-    /// The place of another environment than the one asked about that the file belongs to, a folder or what stands for one, such as
-    /// <c>k8s/staging</c>; null when the file is to be judged.
+    /// Returns the location, such as <c>k8s/staging</c>, of the other environment that a file belongs to, or null if the file
+    /// should be analyzed.
     /// </summary>
     public string? OtherThanAsked(string path)
     {
@@ -68,7 +69,7 @@ internal sealed class EnvironmentFolders
         where kind is not null && name is not null
         select (kind, name);
 
-    /// <summary>What a list holds, however deep; any other object itself.</summary>
+    /// <summary>Returns the items of a List object recursively, or the document itself if it is not a list.</summary>
     private static IEnumerable<YamlNode> ItemsOf(YamlNode document) =>
         document["items"] is YamlSequence items
         && document["kind"]?.Text is { } kind
@@ -76,7 +77,7 @@ internal sealed class EnvironmentFolders
             ? items.Items.SelectMany(ItemsOf)
             : [document];
 
-    /// <summary>True for the environment asked about; where it has no folder, for the one nearest to production.</summary>
+    /// <summary>Determines whether a folder is the requested environment or, failing that, the closest to production.</summary>
     private bool IsAsked(string folder, HashSet<string> folders)
     {
         if (folders.Any(f => f.Equals(_environment, StringComparison.OrdinalIgnoreCase)))
@@ -91,8 +92,8 @@ internal sealed class EnvironmentFolders
     private bool IsEnvironment(string name) => RankOf(name) >= 0 || name.Equals(_environment, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>
-    /// Every folder of the path that has the name of an environment, outermost first, with the folder that it lies in (ending in a
-    /// slash); then every word of the file's name that is one, with the path without it.
+    /// Returns the environment names in a path: first the folders, outermost first, and then the words of the file name. The
+    /// parent is the containing folder with a trailing slash, or the path with the word replaced by <c>*</c>.
     /// </summary>
     private IEnumerable<(string Parent, string Environment, string Place)> EnvironmentsInPath(string path)
     {

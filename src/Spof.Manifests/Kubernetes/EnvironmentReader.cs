@@ -3,15 +3,15 @@ using System.Text;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Reads the environment of a container: <c>envFrom</c> first, then <c>env</c>, later entries over earlier ones, with
-/// <c>$(NAME)</c> replaced as the kubelet does it.
+/// Reads a container's environment variables from <c>envFrom</c> and then <c>env</c>. Later entries override earlier ones, and
+/// <c>$(NAME)</c> is expanded as the kubelet expands it.
 /// </summary>
 internal sealed class EnvironmentReader(ConfigurationValues configuration, ObjectSet objects, string ns)
 {
     private readonly OrderedDictionary<string, Variable> _variables = new(StringComparer.Ordinal);
     private readonly List<Unknown> _unknowns = [];
 
-    /// <param name="container">The container.</param>
+    /// <summary>Returns the container's variables as settings, and an unknown for each missing <c>envFrom</c> source.</summary>
     public (ImmutableArray<Setting> Settings, IReadOnlyList<Unknown> Unknowns) Read(YamlNode container)
     {
         foreach (var source in container["envFrom"]?.Items ?? [])
@@ -30,14 +30,21 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
         return ([.. _variables.Select(v => ToSetting(v.Key, v.Value))], _unknowns);
     }
 
-    /// <summary>Value of a variable that was read and is no secret; null otherwise.</summary>
+    /// <summary>Returns the value of a variable, or null if it is unset, unknown or secret.</summary>
     public string? PlainValue(string name) => _variables.TryGetValue(name, out var found) && !found.IsSecret ? found.Text : null;
 
-    /// <summary>The variable as proxies and clustering take it; null when it is not set.</summary>
-    public EnvFiles.Variable? Find(string name) =>
-        !_variables.TryGetValue(name, out var found) ? null
-        : found is { IsSecret: false, Text: { } text } ? new EnvFiles.Variable(name, text, null, found.Evidence[0])
-        : new EnvFiles.Variable(name, $"${{{name}}}", $"the value of {name} is not in the scanned files", found.Evidence[0]);
+    /// <summary>Returns a variable for proxy and cluster detection, or null if it is not set. Secrets appear as unknown.</summary>
+    public EnvFiles.Variable? Find(string name)
+    {
+        if (!_variables.TryGetValue(name, out var found))
+        {
+            return null;
+        }
+
+        return found is { IsSecret: false, Text: { } text }
+            ? new EnvFiles.Variable(name, text, null, found.Evidence[0])
+            : new EnvFiles.Variable(name, $"${{{name}}}", $"the value of {name} is not in the scanned files", found.Evidence[0]);
+    }
 
     private static Setting ToSetting(string name, Variable variable)
     {
@@ -136,9 +143,9 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
         new(value.Text, value.IsSecret, [here, value.Evidence], value.Text is null ? "the value is not a string" : null);
 
     /// <summary>
-    /// The text with <c>$(NAME)</c> replaced as in arguments; what is not known stays as it is, <c>$$(NAME)</c> is a literal
-    /// <c>$(NAME)</c>. True beside it when a secret went in. Null when it becomes longer than any value is.
+    /// Expands <c>$(NAME)</c> references. Unknown references are kept, and <c>$$(NAME)</c> is a literal <c>$(NAME)</c>.
     /// </summary>
+    /// <returns>The expanded text, or null if it exceeds the length limit, and whether it contains a secret.</returns>
     public (string? Text, bool IsSecret) Expand(string text)
     {
         if (!text.Contains("$(", StringComparison.Ordinal))
@@ -174,7 +181,7 @@ internal sealed class EnvironmentReader(ConfigurationValues configuration, Objec
         return (result.Length <= ComposedValue.MaxLength ? result.ToString() : null, isSecret);
     }
 
-    // <SERVICE>_SERVICE_HOST and _PORT are set for every Service of the namespace.
+    // Kubernetes sets <SERVICE>_SERVICE_HOST and <SERVICE>_SERVICE_PORT for every Service in the namespace.
     private string? ServiceVariable(string name)
     {
         const string Host = "_SERVICE_HOST";

@@ -3,7 +3,7 @@ using Spof.Text;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Reads the routes of the Gateway API.</summary>
+/// <summary>Reads the route objects of the Kubernetes Gateway API.</summary>
 internal sealed class GatewayReader(ObjectSet objects)
 {
     public List<RouteDeclaration> Routes { get; } = [];
@@ -45,10 +45,11 @@ internal sealed class GatewayReader(ObjectSet objects)
                     }
 
                     var shown = path is null ? $"{route.Kind} {route.Name}" : $"{route.Kind} {route.Name}, path: {path}";
+                    var hostPrefix = hosts.Count > 1 ? host : "";
                     found.Add(
                         new RouteDeclaration
                         {
-                            Id = IngressReader.UniqueId(ids, $"{route.Id}#{(hosts.Count > 1 ? host : "")}{path ?? "*"}"),
+                            Id = IngressReader.UniqueId(ids, $"{route.Id}#{hostPrefix}{path ?? "*"}"),
                             ListenPort = gateways.Select(g => ListenPort(route, g)).FirstOrDefault(p => p is not null),
                             Host = host,
                             Path = path,
@@ -60,7 +61,8 @@ internal sealed class GatewayReader(ObjectSet objects)
                                 : objects
                                     .Find("Service", service["namespace"]?.Text ?? route.Namespace, service["name"]?.Text ?? "")
                                     ?.Id,
-                            // Requests to a backend that is away fail: the Gateway API balances by weight and knows no failover.
+                            // The Gateway API splits traffic by weight and has no failover, so requests to an unavailable backend
+                            // fail.
                             IsSplit = backends.Length > 1,
                             IsPublic = gateways.Count > 0,
                             At = new Evidence(EvidenceLayer.Manifest, rule.At, shown),
@@ -85,23 +87,27 @@ internal sealed class GatewayReader(ObjectSet objects)
         }
     }
 
-    /// <summary>Timeouts and retries of a rule (GEP-1742, GEP-1731); what it leaves out is up to the implementation.</summary>
+    /// <summary>Reads a rule's timeouts and retries (GEP-1742, GEP-1731). Omitted values are implementation-specific.</summary>
     private static Resilience? ClientOf(YamlNode rule)
     {
         var total = rule.Find("timeouts", "request");
         var single = rule.Find("timeouts", "backendRequest") ?? total;
         var attempts = rule.Find("retry", "attempts");
-        return total is null && single is null && attempts is null
-            ? null
-            : Forwarding.ResilienceOfProxy(
-                DurationText.Seconds(single?.Text),
-                attempts?.Integer + 1,
-                null,
-                new[] { total, single, attempts }
-                    .OfType<YamlNode>()
-                    .Select(n => Forwarding.At(n.At, n == attempts ? $"retry attempts: {n.Text}" : $"timeout: {n.Text}")),
-                DurationText.Seconds(total?.Text)
-            );
+        if (total is null && single is null && attempts is null)
+        {
+            return null;
+        }
+
+        var evidence = new[] { total, single, attempts }
+            .OfType<YamlNode>()
+            .Select(n => Forwarding.At(n.At, n == attempts ? $"retry attempts: {n.Text}" : $"timeout: {n.Text}"));
+        return Forwarding.ResilienceOfProxy(
+            DurationText.Seconds(single?.Text),
+            attempts?.Integer + 1,
+            null,
+            evidence,
+            DurationText.Seconds(total?.Text)
+        );
     }
 
     private static string? SentPath(YamlNode rule)
@@ -110,7 +116,7 @@ internal sealed class GatewayReader(ObjectSet objects)
         return (path?["replacePrefixMatch"] ?? path?["replaceFullPath"])?.Text;
     }
 
-    // Weight 0 takes no request.
+    // A backend with weight 0 receives no requests and is skipped.
     private ImmutableArray<BackendDeclaration> Backends(KubernetesObject route, YamlNode rule)
     {
         var backends = ImmutableArray.CreateBuilder<BackendDeclaration>();

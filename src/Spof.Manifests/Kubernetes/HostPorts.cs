@@ -1,9 +1,9 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Ports that pods open on the nodes they run on.</summary>
+/// <summary>Reads the <c>hostPort</c> entries with which pods expose ports on their nodes.</summary>
 internal static class HostPorts
 {
-    /// <summary>Those of a container that others than the node itself reach; what exports metrics serves no caller of the system.</summary>
+    /// <summary>Returns a container's host ports, excluding loopback ports and metrics ports, which serve no clients.</summary>
     public static List<(int Port, SourcePosition At)> PortsOnHost(YamlNode container)
     {
         var ports = new List<(int, SourcePosition)>();
@@ -31,7 +31,7 @@ internal static class HostPorts
         return ports;
     }
 
-    /// <summary>The workloads that open them, as entries from outside.</summary>
+    /// <summary>Returns an external entry point for each host port of a service workload.</summary>
     public static IEnumerable<ExposureDeclaration> Exposures(IReadOnlyList<WorkloadReading> workloads) =>
         from workload in workloads
         where workload.Declaration.Role == WorkloadRole.Service

@@ -8,7 +8,7 @@ internal sealed class IngressControllers(ObjectSet objects, IReadOnlyList<Worklo
     private const string DefaultClassController = "--controller-class=";
     private const string ClassOption = "--ingress-class=";
 
-    /// <summary>Products by the prefix of their IngressClass controller, with the names that they carry as label or image.</summary>
+    /// <summary>The known controllers: the prefix of <c>spec.controller</c>, the usual class, and label or image names.</summary>
     private static readonly (string Controller, string ClassName, string[] Names)[] Products =
     [
         ("k8s.io/ingress-nginx", "nginx", ["ingress-nginx", "nginx-ingress-controller"]),
@@ -22,7 +22,7 @@ internal sealed class IngressControllers(ObjectSet objects, IReadOnlyList<Worklo
 
     private readonly Dictionary<string, string?> _byClass = new(StringComparer.Ordinal);
 
-    /// <summary>The declared classes whose controller is known.</summary>
+    /// <summary>The declared Ingress classes whose controller is known.</summary>
     public IEnumerable<ServedClass> Served =>
         from declared in objects.OfKind("IngressClass")
         let controller = _byClass.GetOrAdd(declared.Name, Find)
@@ -30,11 +30,11 @@ internal sealed class IngressControllers(ObjectSet objects, IReadOnlyList<Worklo
         from name in declared.Name == DefaultClass() ? [declared.Name, ""] : new[] { declared.Name }
         select new ServedClass(name, controller, new(EvidenceLayer.Manifest, declared.At, $"IngressClass {declared.Name}"));
 
-    /// <summary>Null where it names none, and none is the default.</summary>
+    /// <summary>Returns the class of an Ingress, or null if it specifies none and there is no default class.</summary>
     public string? ClassOf(KubernetesObject ingress) =>
         ingress.Spec?["ingressClassName"]?.Text ?? ingress.Annotation("kubernetes.io/ingress.class") ?? DefaultClass();
 
-    /// <summary>Id of the only workload that serves the Ingress; null when the platform does or when it is not clear which.</summary>
+    /// <summary>Returns the ID of the workload that serves an Ingress, or null if it is undeclared or ambiguous.</summary>
     public string? ControllerOfIngress(KubernetesObject ingress) =>
         ClassOf(ingress) is { } name ? _byClass.GetOrAdd(name, Find) : null;
 
@@ -77,7 +77,7 @@ internal sealed class IngressControllers(ObjectSet objects, IReadOnlyList<Worklo
         return false;
     }
 
-    // ingress-nginx also labels its default backend and its admission jobs; those run other images.
+    // ingress-nginx puts the same name label on its default backend and admission jobs, so the component is checked too.
     private static bool Carries(WorkloadReading workload, string name)
     {
         var label = workload.Labels?["app.kubernetes.io/name"]?.Text ?? workload.Labels?["app"]?.Text;

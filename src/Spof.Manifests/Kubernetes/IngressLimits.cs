@@ -4,8 +4,8 @@ using Spof.Manifests.Proxies;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Time limit and tries that the annotations of ingress-nginx give an Ingress. What they leave out is set for all by the configuration of the
-/// controller, which may be anywhere, so it is not known.
+/// Reads the timeout and retry settings in the ingress-nginx annotations of an Ingress. Omitted settings come from the
+/// controller's global configuration and are treated as unknown.
 /// </summary>
 internal static class IngressLimits
 {

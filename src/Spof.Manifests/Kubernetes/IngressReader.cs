@@ -3,7 +3,7 @@ using Spof.Text;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Reads Ingresses of every API version into one route for each host and path.</summary>
+/// <summary>Reads Ingress objects of any API version and creates one route per host and path.</summary>
 internal sealed class IngressReader(ObjectSet objects, IngressControllers controllers)
 {
     public List<RouteDeclaration> Routes { get; } = [];
@@ -83,7 +83,7 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
             }
         }
 
-        // What no rule takes goes to the default backend; beside rules it is one more route.
+        // The default backend handles requests that match no rule, so it is an additional route.
         var fallback = ingress.Spec?["defaultBackend"] ?? ingress.Spec?["backend"];
         if (fallback is not null && Backend(ingress, fallback) is { } rest)
         {
@@ -117,7 +117,9 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
         }
     }
 
-    /// <summary>The id, numbered when routes that differ only in what is not shown have it already.</summary>
+    /// <summary>
+    /// Reserves a route ID, adding a number if it is taken, as happens when paths differ only in redacted parts.
+    /// </summary>
     internal static string UniqueId(HashSet<string> taken, string id)
     {
         var number = 1;
@@ -130,7 +132,7 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
         return unique;
     }
 
-    // networking.k8s.io/v1: service.name and service.port; before: serviceName and servicePort.
+    // networking.k8s.io/v1 uses service.name and service.port. Earlier versions use serviceName and servicePort.
     private BackendDeclaration? Backend(KubernetesObject ingress, YamlNode? backend)
     {
         var service = backend?.Find("service", "name") ?? backend?["serviceName"];
@@ -151,7 +153,7 @@ internal sealed class IngressReader(ObjectSet objects, IngressControllers contro
         return BackendOf(objects, name, ingress.Namespace, port, service.At);
     }
 
-    /// <summary>A Service as backend; a named port is looked up in it.</summary>
+    /// <summary>Creates a backend for a Service, resolving a named port to its number.</summary>
     internal static BackendDeclaration BackendOf(ObjectSet objects, string service, string ns, YamlNode? port, SourcePosition at)
     {
         var number = port?.Integer

@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Which kinds are read, and which say nothing about what stops when something is lost.</summary>
+/// <summary>Lists the Kubernetes kinds that are supported and those that are irrelevant to availability.</summary>
 internal static class KindCatalog
 {
     private static readonly Dictionary<string, string[]> Read = new(StringComparer.Ordinal)
@@ -99,7 +99,7 @@ internal static class KindCatalog
         "VolumeSnapshotClass",
     };
 
-    // Files of tools around a cluster that share the apiVersion and kind header; they deploy nothing by themselves.
+    // API groups of tool configuration files that use apiVersion and kind but deploy nothing themselves.
     private static readonly string[] ToolGroups =
     [
         "skaffold",
@@ -127,13 +127,13 @@ internal static class KindCatalog
         || group == Dapr.DaprResources.Group
         || operators.Find(group, kind) is not null;
 
-    /// <summary>True where some kind of the group is read.</summary>
+    /// <summary>Determines whether any kind in an API group is supported.</summary>
     public static bool ReadsGroup(string group, OperatorCatalog operators) =>
         Read.Values.Any(groups => groups.Contains(group))
         || group == Dapr.DaprResources.Group
         || operators.All.Any(r => r.Group == group);
 
-    /// <summary>Returns true for a kind that is read or ignored by its name, so that a custom operator cannot use it.</summary>
+    /// <summary>Determines whether a kind is read or ignored by name, in which case a custom operator cannot use it.</summary>
     public static bool HasBuiltInMeaning(string kind) => Read.ContainsKey(kind) || WithoutBearing.Contains(kind);
 
     public static bool HasNoBearing(string group, string kind) =>
@@ -141,7 +141,7 @@ internal static class KindCatalog
 
     public static bool IsClusterWide(string kind) => ClusterWide.Contains(kind);
 
-    /// <summary>True when a document carries the header of a Kubernetes object: "v1" or "group/version", and a capitalised kind.</summary>
+    /// <summary>Determines whether the apiVersion is like "v1" or "group/version" and the kind is capitalized or known.</summary>
     public static bool IsHeader(string? apiVersion, string? kind) =>
         apiVersion is not null
         && kind is { Length: > 0 }

@@ -8,7 +8,10 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Kubernetes manifests, plain or as Helm and Kustomize make them: all of a repository are one target, unless systems or environments lie side by side.</summary>
+/// <summary>
+/// Reads Kubernetes manifests, both plain and rendered by Helm or Kustomize. All manifests in a repository form one deployment
+/// target, unless several systems or environments are stored side by side.
+/// </summary>
 internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies) : IManifestFormat
 {
     public string Name => "kubernetes";
@@ -58,32 +61,32 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
                 );
                 foreach (var content in variants.Others.Prepend(new(name, variants.Files, variants.Judged)))
                 {
-                    ReadTarget(
-                        side.Length > 0 && Repeats(content, side, rendered[""], reading.Models.Operators)
-                            ? content with
-                            {
-                                IsVariant = true,
-                            }
-                            : content,
-                        reading
-                    );
+                    var isVariant = side.Length > 0 && Repeats(content, side, rendered[""], reading.Models.Operators);
+                    ReadTarget(isVariant ? content with { IsVariant = true } : content, reading);
                 }
             }
         }
 
-        // Files of one environment in several places are one deployment.
-        foreach (
-            var environment in byEnvironment
-                .Where(e => e.Key is not null)
-                .GroupBy(e => RootedPath.FileName(e.Key!), StringComparer.Ordinal)
-        )
+        ReadOtherEnvironments(byEnvironment, reading);
+    }
+
+    /// <summary>Reads one target per environment that was not requested, even if its files are in several folders.</summary>
+    private void ReadOtherEnvironments(ILookup<string?, ManifestFile> filesByEnvironmentFolder, ManifestReading reading)
+    {
+        var environments = filesByEnvironmentFolder
+            .Where(e => e.Key is not null)
+            .GroupBy(e => RootedPath.FileName(e.Key!), StringComparer.Ordinal);
+        foreach (var environment in environments)
         {
             var folder = environment.Count() == 1 ? environment.First().Key! : environment.Key;
             ReadTarget(new(folder, [.. environment.SelectMany(e => e)], []) { OtherEnvironment = environment.Key }, reading);
         }
     }
 
-    /// <summary>An example or test that lies in a chart of the product, or runs what a chart or overlay of the product runs, is one more variant of it.</summary>
+    /// <summary>
+    /// Determines whether an example or test is a variant of the product: it is inside one of the product's charts, or it runs
+    /// the same workloads as one of the product's charts or overlays.
+    /// </summary>
     private static bool Repeats(
         ClusterContent content,
         string side,
@@ -96,13 +99,13 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             || (d is { Format: "Helm", Workloads.Count: > 0, Folder: not "" } && d.Folder == RootedPath.Folder(side))
         );
 
-    /// <summary>True for a file beside or below a kustomization; one at the root does not speak for the whole tree.</summary>
+    /// <summary>Determines whether a file is beside or below a kustomization. One at the root covers only the root.</summary>
     private static bool IsLeftOver(ManifestFile file, FileSet tree) =>
         RootedPath
             .FoldersAround(file.Path)
             .Any(folder => (folder.Length > 0 || file.Folder.Length == 0) && KustomizeBuild.FileIn(folder, tree) is not null);
 
-    /// <summary>The folder of tests or examples that is deployed without the product; empty for what belongs to the product.</summary>
+    /// <summary>Returns the test or example folder that contains a path, or an empty string for a product file.</summary>
     private static string SideOf(string path, ManifestReading reading) =>
         SideFolders.PurposeOf(path) is Purpose.Example or Purpose.Test
         && SideFolders.FolderOf(path) is var folder
@@ -123,11 +126,10 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             .Concat(content.Files.Select(f => f.Start))
             .FirstOrDefault(new SourcePosition(".", 1));
         reading.Isolate(start, "reading a Kubernetes target", () => target = Declare(content, reading, gaps));
-        reading.AddGaps(
-            content.IsVariant ? []
-            : content.OtherEnvironment is null ? gaps
-            : gaps.Select(g => g with { Scale = null })
-        );
+        if (!content.IsVariant)
+        {
+            reading.AddGaps(content.OtherEnvironment is null ? gaps : gaps.Select(g => g with { Scale = null }));
+        }
         if (target is not (null or { Workloads: [], Names: [], Routes: [] }))
         {
             reading.AddTarget(target with { Gaps = content.IsVariant ? [.. gaps] : [] });
@@ -232,7 +234,7 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
             required.At
         );
 
-    // A Service that a manifest declares stands before the same one that an operator is known to make.
+    // A Service declared in a manifest takes precedence over the same Service generated by an operator.
     private static ImmutableArray<NameDeclaration> WithoutDoubles(
         IEnumerable<NameDeclaration> declared,
         IEnumerable<NameDeclaration> made

@@ -1,32 +1,32 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>One object as a manifest defines it, with further definitions of the same object in other places.</summary>
+/// <summary>Represents a Kubernetes object in a manifest, together with any other definitions of the same object.</summary>
 internal sealed class KubernetesObject(string group, string kind, string ns, string name, YamlNode node, SourcePosition at)
 {
     private List<KubernetesObject>? _variants;
     private Evidence? _evidence;
 
-    /// <summary>API group; empty for the core group.</summary>
+    /// <summary>The API group, or an empty string for the core group.</summary>
     public string Group { get; } = group;
 
     public string Kind { get; } = kind;
 
-    /// <summary>Namespace; "default" when the manifest names none, empty for kinds of the whole cluster.</summary>
+    /// <summary>The namespace. It is "default" if the manifest specifies none, and empty for cluster-scoped kinds.</summary>
     public string Namespace { get; } = ns;
 
     public string Name { get; } = name;
 
     public YamlNode Node { get; } = node;
 
-    /// <summary>Where the kind is stated.</summary>
+    /// <summary>The location of the object's <c>kind</c>.</summary>
     public SourcePosition At { get; } = at;
 
-    /// <summary>Logical id.</summary>
+    /// <summary>The logical ID, in the form <c>k8s:namespace/kind/name</c>.</summary>
     public string Id => field ??= $"k8s:{Namespace}/{Kind}/{Name}";
 
     public YamlNode? Spec => Node["spec"];
 
-    /// <summary>Later definitions of the same object, in the order of their paths.</summary>
+    /// <summary>The later definitions of the same object, ordered by path.</summary>
     public IReadOnlyList<KubernetesObject> Variants => _variants ?? (IReadOnlyList<KubernetesObject>)[];
 
     public void AddVariant(KubernetesObject other) => (_variants ??= []).Add(other);

@@ -1,14 +1,14 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Kubernetes label selectors. An absent selector selects nothing, an empty one everything.</summary>
+/// <summary>Evaluates Kubernetes label selectors. A null selector matches nothing and an empty one matches everything.</summary>
 internal static class LabelSelector
 {
-    /// <summary>True when a selector with <c>matchLabels</c> and <c>matchExpressions</c> selects the labels.</summary>
+    /// <summary>Determines whether labels satisfy a selector's <c>matchLabels</c> and <c>matchExpressions</c>.</summary>
     public static bool Matches(YamlNode? selector, YamlNode? labels) => Matches(selector, key => labels?[key]?.Text);
 
-    /// <summary>The same for labels that are not written in one place.</summary>
+    /// <summary>Determines whether the labels that a lookup function provides satisfy a selector.</summary>
     /// <param name="selector">The selector.</param>
-    /// <param name="valueOf">Value of a label; null when it is not set.</param>
+    /// <param name="valueOf">Returns the value of a label, or null if it is not set.</param>
     public static bool Matches(YamlNode? selector, Func<string, string?> valueOf)
     {
         if (selector is not YamlMapping)
@@ -27,16 +27,16 @@ internal static class LabelSelector
         return (selector["matchExpressions"]?.Items ?? []).All(expression => MatchesExpression(expression, valueOf));
     }
 
-    /// <summary>True when a selector asks for nothing, which selects everything.</summary>
+    /// <summary>Determines whether a selector has no requirements and therefore matches everything.</summary>
     public static bool IsEmpty(YamlNode? selector) =>
         selector?["matchLabels"]?.Entries is not { Count: > 0 } && selector?["matchExpressions"]?.Items is not { Count: > 0 };
 
-    /// <summary>True when a selector asks for a label that must be there; "everything but" asks for none.</summary>
+    /// <summary>Determines whether a selector requires some label to be present, as opposed to only excluding labels.</summary>
     public static bool AsksForLabel(YamlNode? selector) =>
         selector?["matchLabels"]?.Entries is { Count: > 0 }
         || (selector?["matchExpressions"]?.Items ?? []).Any(e => e["operator"]?.Text is "In" or "Exists");
 
-    /// <summary>True when every pair of a plain map (a Service's selector) is among the labels; an empty map selects nothing.</summary>
+    /// <summary>Determines whether labels contain all pairs of a Service-style selector. An empty one matches nothing.</summary>
     public static bool MatchesMap(IReadOnlyList<YamlEntry> selector, YamlNode? labels) =>
         selector.Count > 0
         && selector.All(pair => string.Equals(labels?[pair.Key]?.Text, pair.Value.Text, StringComparison.Ordinal));

@@ -5,19 +5,22 @@ using Spof.Text;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Reads what a service mesh makes of a call: the virtual services and subsets of Istio, traffic splits, and the annotations and service profiles of Linkerd. By their documentation, not run.
-/// Outlier detection and locality failover choose among the endpoints of one backend, of which any one counts as enough anyway; neither leaves a subset or a share of a split.
+/// Reads service mesh routing: Istio virtual services and subsets, traffic splits, and Linkerd annotations and service profiles.
 /// </summary>
+/// <remarks>
+/// The behavior is taken from documentation and was not measured. Outlier detection and locality failover are ignored: they
+/// choose among the endpoints of one backend, any one of which already suffices, and never leave a subset or a share of a split.
+/// </remarks>
 internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
 {
-    /// <summary>Retries of Istio where a route says nothing.</summary>
+    /// <summary>The number of retries that Istio uses if a route specifies none.</summary>
     private const int DefaultRetries = 2;
 
     private readonly HashSet<string> _ids = [];
 
     public List<RouteDeclaration> Routes { get; } = [];
 
-    /// <summary>One for each subset that a route leads to.</summary>
+    /// <summary>A host name for each subset that a route targets.</summary>
     public List<NameDeclaration> Names { get; } = [];
 
     public List<Gap> Gaps { get; } = [];
@@ -38,9 +41,15 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
                 $"DestinationRule '{rule.Name}' has locality settings, which are not read. Instances in other localities may receive no calls."
             )
         );
+        ReadTrafficSplits();
+        ReadLinkerdServices();
+    }
+
+    private void ReadTrafficSplits()
+    {
         foreach (var split in objects.OfKind("TrafficSplit"))
         {
-            // The failover extension of Linkerd moves the weights when a backend has no endpoints.
+            // Linkerd's failover extension shifts the weights when a backend has no endpoints.
             var failsOver = split.Node.Find("metadata", "labels", "failover.linkerd.io/controlled-by") is not null;
             var backends = (split.Spec?["backends"]?.Items ?? []).Where(b => failsOver || b["weight"]?.Text is not ("0" or "0m"));
             Routes.Add(
@@ -59,8 +68,11 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
                 }
             );
         }
+    }
 
-        // Linkerd passes over the annotations of a Service that has a profile.
+    private void ReadLinkerdServices()
+    {
+        // Linkerd ignores the annotations of a Service that has a ServiceProfile.
         var profiles = objects.OfKind("ServiceProfile").ToLookup(profile => ServiceOf(profile.Name, profile.Namespace)?.Id);
         foreach (var service in objects.OfKind("Service"))
         {
@@ -85,27 +97,35 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
         }
     }
 
-    /// <summary>Retries and time limits in the annotations of a Service or a route; null where there are none.</summary>
+    /// <summary>Reads the Linkerd retry and timeout annotations of a Service or route. Returns null if there are none.</summary>
     public static Resilience? LinkerdClient(KubernetesObject owner)
     {
-        var (retries, total) = (
-            (owner.Annotation("retry.linkerd.io/http") ?? owner.Annotation("retry.linkerd.io/grpc")) is not null,
-            owner.Annotation("timeout.linkerd.io/request")
+        var hasRetries = (owner.Annotation("retry.linkerd.io/http") ?? owner.Annotation("retry.linkerd.io/grpc")) is not null;
+        var totalTimeout = owner.Annotation("timeout.linkerd.io/request");
+        if (!hasRetries && totalTimeout is null)
+        {
+            return null;
+        }
+
+        var attempts = 1;
+        if (hasRetries)
+        {
+            attempts = int.TryParse(owner.Annotation("retry.linkerd.io/limit"), out var limit) ? limit + 1 : 2;
+        }
+
+        return Forwarding.ResilienceOfProxy(
+            DurationText.Seconds(owner.Annotation("retry.linkerd.io/timeout") ?? totalTimeout),
+            attempts,
+            null,
+            [owner.ToEvidence()],
+            DurationText.Seconds(totalTimeout)
         );
-        return !retries && total is null
-            ? null
-            : Forwarding.ResilienceOfProxy(
-                DurationText.Seconds(owner.Annotation("retry.linkerd.io/timeout") ?? total),
-                !retries ? 1
-                    : int.TryParse(owner.Annotation("retry.linkerd.io/limit"), out var limit) ? limit + 1
-                    : 2,
-                null,
-                [owner.ToEvidence()],
-                DurationText.Seconds(total)
-            );
     }
 
-    /// <summary>Linkerd limits retries by a budget and not by a number: they multiply the load by no more than one and its ratio, 0.2 by default.</summary>
+    /// <summary>
+    /// Reads a Linkerd ServiceProfile. Retries are limited by a budget instead of a count, so they multiply the load by at most
+    /// one plus the retry ratio, which defaults to 0.2.
+    /// </summary>
     private void ReadProfile(KubernetesObject profile, KubernetesObject service)
     {
         var retries = double.TryParse(
@@ -138,6 +158,7 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
                 )
             );
             var (isRetried, seconds) = (route?["isRetryable"]?.Text == "true", DurationText.Seconds(route?["timeout"]?.Text));
+            var attempts = isRetried ? retries + 1 : 1;
             Routes.Add(
                 new RouteDeclaration
                 {
@@ -152,7 +173,7 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
                             ? null
                             : Forwarding.ResilienceOfProxy(
                                 seconds,
-                                isRetried ? retries + 1 : 1,
+                                attempts,
                                 null,
                                 [Forwarding.At(route!.At, "retries and timeout of the route")],
                                 seconds
@@ -168,11 +189,10 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
         var hosts = (service.Spec?["hosts"]?.Items ?? []).Select(h => h.Text).ToList();
         foreach (var rule in new[] { "http", "tcp", "tls" }.SelectMany(protocol => service.Spec?[protocol]?.Items ?? []))
         {
-            Gaps.AddRange(
-                rule["delegate"] is { } other
-                    ? [new Gap(other.At, $"VirtualService '{service.Name}' delegates a route, which is not followed.")]
-                    : []
-            );
+            if (rule["delegate"] is { } delegateNode)
+            {
+                Gaps.Add(new Gap(delegateNode.At, $"VirtualService '{service.Name}' delegates a route, which is not followed."));
+            }
             var destinations = rule["route"]?.Items ?? [];
             ImmutableArray<BackendDeclaration> backends =
             [
@@ -183,17 +203,18 @@ internal sealed class MeshReader(ObjectSet objects, PodIndex pods)
             var matches = (rule["match"]?.Items ?? []).Select(m =>
                 (
                     Path: m["uri"]?.Entries.FirstOrDefault().Value?.Text ?? "/",
-                    IsForSome: m.Entries.Any(e => e.Key is not ("uri" or "port" or "name"))
+                    IsConditional: m.Entries.Any(e => e.Key is not ("uri" or "port" or "name"))
                 )
             );
             foreach (var (path, isForSome) in backends.IsEmpty ? [] : matches.DefaultIfEmpty(("/", false)).Distinct())
             {
                 var shown = Redaction.Path(path);
+                var publicHost = hosts is [not "*" and var host] && !gateways.Contains("mesh") ? host : null;
                 Routes.Add(
                     new RouteDeclaration
                     {
                         Id = IngressReader.UniqueId(_ids, $"{service.Id}#{shown}"),
-                        Host = hosts is [not "*" and var host] && !gateways.Contains("mesh") ? host : null,
+                        Host = publicHost,
                         Path = shown,
                         SentPath = rule.Find("rewrite", "uri")?.Text,
                         Backends = backends,

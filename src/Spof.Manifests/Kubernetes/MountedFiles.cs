@@ -2,9 +2,9 @@ using Spof.Manifests.Containers;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>A key of a ConfigMap or Secret that a container sees as a file.</summary>
-/// <param name="Path">Path in the container.</param>
-/// <param name="Value">The value behind it.</param>
+/// <summary>Represents a ConfigMap or Secret entry that is mounted as a file.</summary>
+/// <param name="Path">The path in the container.</param>
+/// <param name="Value">The entry that provides the content.</param>
 internal sealed record MountedFile(string Path, ConfigurationValue Value)
 {
     public string Name => RootedPath.FileName(Path);
@@ -13,9 +13,10 @@ internal sealed record MountedFile(string Path, ConfigurationValue Value)
 /// <summary>Finds the configuration files that a container mounts.</summary>
 internal sealed class MountedFiles(ConfigurationValues configuration)
 {
-    /// <param name="ns">Namespace of the pod.</param>
-    /// <param name="podSpec">Specification of the pod.</param>
-    /// <param name="container">One of its containers.</param>
+    /// <summary>Returns the files that a container mounts from ConfigMaps and Secrets.</summary>
+    /// <param name="ns">The namespace of the pod.</param>
+    /// <param name="podSpec">The pod spec.</param>
+    /// <param name="container">A container of the pod.</param>
     public IReadOnlyList<MountedFile> FilesOfContainer(string ns, YamlNode podSpec, YamlNode container)
     {
         var files = new List<MountedFile>();
@@ -45,7 +46,7 @@ internal sealed class MountedFiles(ConfigurationValues configuration)
         return files;
     }
 
-    /// <summary>What a container mounts from objects, or keys of objects, that are not in the scanned files and must exist.</summary>
+    /// <summary>Returns the required mounts whose ConfigMap, Secret or key is not in the scanned files.</summary>
     public IEnumerable<MissingFile> MissingOf(string ns, YamlNode podSpec, YamlNode container)
     {
         foreach (var mount in container["volumeMounts"]?.Items ?? [])
@@ -105,7 +106,7 @@ internal sealed class MountedFiles(ConfigurationValues configuration)
         IEnumerable<YamlNode> sources = volume.Find("projected", "sources")?.Items ?? [volume];
         foreach (var source in sources)
         {
-            // A projected source names its Secret like everything else.
+            // A projected source references its Secret with "name" instead of "secretName".
             var secretName = source == volume ? "secretName" : "name";
             foreach (
                 var (field, kind, nameKey) in ((string, string, string)[])

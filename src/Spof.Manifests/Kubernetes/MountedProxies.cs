@@ -4,7 +4,7 @@ using Spof.Manifests.Proxies.Yarp;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>The routes of the proxies that pods run, from the files that they mount or that lie in the project they run.</summary>
+/// <summary>Reads the routes of proxies in pods from their mounted files or from the project that they run.</summary>
 internal sealed class MountedProxies(ContainerProxies proxies, ProjectGateways gateways)
 {
     public List<RouteDeclaration> Routes { get; } = [];
@@ -82,7 +82,9 @@ internal sealed class MountedProxies(ContainerProxies proxies, ProjectGateways g
         }
     }
 
-    /// <summary>A controller takes its routes from objects of the cluster, which are read.</summary>
+    /// <summary>
+    /// Returns the proxy that a container runs, excluding Ingress controllers, whose routes are Kubernetes objects.
+    /// </summary>
     private static string? ProxyIn(ContainerView container) =>
         container.ImageName.Contains("ingress", StringComparison.OrdinalIgnoreCase)
         || container.Arguments.Any(a => a.Text.StartsWith("--providers.kubernetes", StringComparison.OrdinalIgnoreCase))

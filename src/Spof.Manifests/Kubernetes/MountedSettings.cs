@@ -3,8 +3,8 @@ using Spof.Text;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Settings of <c>appsettings*.json</c> files that a ConfigMap or Secret mounts into a container: the base file, then the overlay
-/// of the environment, then files that are named like a key with its section, as <c>AddKeyPerFile</c> reads them; keys that an environment variable sets are left out, since it wins.
+/// Reads the settings that a ConfigMap or Secret mounts into a container. The order is <c>appsettings.json</c>, the file for the
+/// environment, and then the files that <c>AddKeyPerFile</c> reads. Keys that an environment variable overrides are omitted.
 /// </summary>
 internal static class MountedSettings
 {
@@ -23,9 +23,10 @@ internal static class MountedSettings
         "Prod",
     };
 
-    /// <param name="files">Mounted files.</param>
-    /// <param name="variables">Environment variables of the container.</param>
-    /// <param name="environment">Environment that the container runs in.</param>
+    /// <summary>Returns the effective settings, ordered by key.</summary>
+    /// <param name="files">The mounted files.</param>
+    /// <param name="variables">The container's environment variables.</param>
+    /// <param name="environment">The name of the environment that the container runs in.</param>
     public static IEnumerable<Setting> Read(
         IReadOnlyList<MountedFile> files,
         IReadOnlyList<Setting> variables,
@@ -82,7 +83,7 @@ internal static class MountedSettings
         return overlay.Equals(environment, StringComparison.OrdinalIgnoreCase) || !EnvironmentNames.Contains(overlay);
     }
 
-    // Inside text that is written as it is, the line of the leaf is known; in base64 only the value as a whole.
+    // For plain text, point to the line of the setting. For base64, only the position of the whole value is known.
     private static Evidence Hop(MountedFile file, JsonSetting leaf)
     {
         var at = file.Value.FirstLine is { } first

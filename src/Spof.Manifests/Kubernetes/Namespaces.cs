@@ -1,15 +1,16 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>The namespaces of the target and their labels, as far as manifests show them.</summary>
+/// <summary>Indexes the namespaces of a deployment target and the labels that its manifests declare for them.</summary>
 internal sealed class Namespaces
 {
-    // The API server sets it on every namespace.
+    // The API server adds this label to every namespace.
     private const string NameLabel = "kubernetes.io/metadata.name";
 
     private readonly Dictionary<string, KubernetesObject?> _byName = new(StringComparer.Ordinal);
 
-    /// <param name="objects">All objects of the target.</param>
-    /// <param name="inUse">Namespaces that workloads run in, declared or not.</param>
+    /// <summary>Indexes the namespaces that are declared or in use.</summary>
+    /// <param name="objects">All objects of the deployment target.</param>
+    /// <param name="inUse">The namespaces that workloads run in, whether or not they are declared.</param>
     public Namespaces(ObjectSet objects, IEnumerable<string> inUse)
     {
         foreach (var declared in objects.OfKind("Namespace"))
@@ -23,7 +24,7 @@ internal sealed class Namespaces
         }
     }
 
-    /// <summary>Namespaces that a label selector selects; one without an object has no label but its name.</summary>
+    /// <summary>Returns the namespaces that match a label selector. An undeclared namespace has only its name label.</summary>
     public IEnumerable<string> Select(YamlNode selector) =>
         _byName.Where(n => LabelSelector.Matches(selector, key => LabelOf(n.Key, n.Value, key))).Select(n => n.Key);
 

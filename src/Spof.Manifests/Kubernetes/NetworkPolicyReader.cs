@@ -3,8 +3,8 @@ using Spof.Manifests.Containers;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Reads NetworkPolicies: who may call whom, where labels name both sides. A rule without peers, an address range and a selector of
-/// everything allow calls without hinting at one.
+/// Reads the allowed calls between workloads from NetworkPolicies whose labels identify both sides. Rules without peers, IP
+/// blocks and match-all selectors are ignored, because they allow traffic without indicating a specific call.
 /// </summary>
 internal sealed class NetworkPolicyReader(ObjectSet objects, PodIndex pods)
 {
@@ -13,7 +13,7 @@ internal sealed class NetworkPolicyReader(ObjectSet objects, PodIndex pods)
 
     public IEnumerable<TrafficDeclaration> Traffic => _traffic.Values;
 
-    /// <summary>One for each policy that names pods of its own namespace which no workload has.</summary>
+    /// <summary>A gap for each policy whose selector matches no workload in the policy's own namespace.</summary>
     public List<Gap> Gaps { get; } = [];
 
     public void Read() => objects.ReadEach(objects.OfKind("NetworkPolicy"), Read);
@@ -56,7 +56,7 @@ internal sealed class NetworkPolicyReader(ObjectSet objects, PodIndex pods)
         }
     }
 
-    /// <summary>Peers of the rules of one direction, where the policy is about that direction.</summary>
+    /// <summary>Returns the peers of the ingress or egress rules, unless <c>policyTypes</c> excludes that direction.</summary>
     private static IEnumerable<(bool IsCaller, YamlNode Peer)> Peers(KubernetesObject policy, string direction, string side)
     {
         var types = policy.Spec?["policyTypes"]?.Items;

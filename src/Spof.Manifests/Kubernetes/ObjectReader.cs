@@ -2,7 +2,7 @@ using Spof.Manifests.Kubernetes.Deployments;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Turns files into objects: documents, lists in them, and definitions of one object in several files put together.</summary>
+/// <summary>Reads Kubernetes objects from YAML documents, expanding lists and grouping duplicate definitions.</summary>
 internal sealed class ObjectReader(OperatorCatalog operators)
 {
     private readonly Dictionary<(string Kind, string Namespace, string Name), KubernetesObject> _objects = [];
@@ -12,8 +12,9 @@ internal sealed class ObjectReader(OperatorCatalog operators)
         new(StringComparer.Ordinal);
     private readonly List<Gap> _gaps = [];
 
-    /// <param name="documents">Objects, and lists of them.</param>
-    /// <param name="reading">The scan.</param>
+    /// <summary>Returns the supported objects, and gaps for unsupported or invalid ones.</summary>
+    /// <param name="documents">The documents, each an object or a list of objects.</param>
+    /// <param name="reading">The current manifest scan.</param>
     public static (ObjectSet Objects, IReadOnlyList<Gap> Gaps) Read(
         IEnumerable<YamlNode> documents,
         Scanning.ManifestReading reading
@@ -27,8 +28,9 @@ internal sealed class ObjectReader(OperatorCatalog operators)
 
         foreach (var (kind, met) in reader._unread)
         {
+            var countSuffix = met.Count > 1 ? $" ({met.Count} objects)" : "";
             reader._gaps.Add(
-                new Gap(met.At, $"not read by this version: {kind}" + (met.Count > 1 ? $" ({met.Count} objects)" : ""))
+                new Gap(met.At, $"not read by this version: {kind}" + countSuffix)
                 {
                     Deploys = met.Deploys,
                     Files = met.Deploys is null ? 1 : met.Files.Count,
@@ -44,7 +46,7 @@ internal sealed class ObjectReader(OperatorCatalog operators)
         var apiVersion = node["apiVersion"]?.Text ?? listVersion;
         var kind = node["kind"]?.Text ?? listKind;
 
-        // The tests of a chart are not installed with it.
+        // Helm test hooks are not installed with the chart.
         if (
             !KindCatalog.IsHeader(apiVersion, kind)
             || node.Find("metadata", "annotations", "helm.sh/hook")?.Text?.StartsWith("test", StringComparison.Ordinal) == true
@@ -100,7 +102,7 @@ internal sealed class ObjectReader(OperatorCatalog operators)
         }
         else if (first is not null && operators.Find(group, kind) is null)
         {
-            // The same object under an older API group (extensions/v1beta1 and apps/v1).
+            // This is the same object in another API group, such as extensions/v1beta1 and apps/v1.
             first.AddVariant(found);
         }
         else
@@ -114,16 +116,22 @@ internal sealed class ObjectReader(OperatorCatalog operators)
         }
     }
 
-    // Two controllers of one name whose pods carry the same labels are not deployed together: one is an older form of the other
-    // (a ReplicationController and the Deployment that replaced it).
-    private KubernetesObject? SameControllerOf(KubernetesObject found) =>
-        IsController(found.Kind)
-        && _controllers.TryGetValue((found.Namespace, found.Name), out var other)
-        && PodLabels(found) is { Count: > 0 } labels
-        && PodLabels(other) is { Count: > 0 } known
-        && (labels.IsSubsetOf(known) || labels.IsSupersetOf(known))
-            ? other
-            : null;
+    // Two controllers with the same name and pod labels are not deployed together. One is an older form of the other, such as a
+    // ReplicationController and the Deployment that replaced it.
+    private KubernetesObject? SameControllerOf(KubernetesObject found)
+    {
+        if (!IsController(found.Kind) || !_controllers.TryGetValue((found.Namespace, found.Name), out var other))
+        {
+            return null;
+        }
+
+        if (PodLabels(found) is not { Count: > 0 } labels || PodLabels(other) is not { Count: > 0 } otherLabels)
+        {
+            return null;
+        }
+
+        return labels.IsSubsetOf(otherLabels) || labels.IsSupersetOf(otherLabels) ? other : null;
+    }
 
     public static bool IsController(string kind) =>
         kind

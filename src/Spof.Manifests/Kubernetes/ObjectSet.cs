@@ -2,7 +2,7 @@ using Spof.Text;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>All objects of the target, found by kind and by name.</summary>
+/// <summary>Indexes the Kubernetes objects of a deployment target by kind and by name.</summary>
 internal sealed class ObjectSet
 {
     private readonly Dictionary<string, List<KubernetesObject>> _byKind = new(StringComparer.Ordinal);
@@ -27,15 +27,15 @@ internal sealed class ObjectSet
         ];
     }
 
-    /// <summary>In the order of paths and positions.</summary>
+    /// <summary>All objects, ordered by path and position.</summary>
     public IReadOnlyList<KubernetesObject> All { get; }
 
-    /// <summary>The operators whose resources are among the objects that are read.</summary>
+    /// <summary>The catalog of operators whose custom resources are supported.</summary>
     public OperatorCatalog Operators => _reading.Models.Operators;
 
     public IReadOnlyList<KubernetesObject> OfKind(string kind) => _byKind.TryGetValue(kind, out var found) ? found : [];
 
-    /// <summary>Reads each object separately, so that an internal error loses only that object.</summary>
+    /// <summary>Reads each object separately, so that an internal error affects only that object.</summary>
     public void ReadEach(IEnumerable<KubernetesObject> objects, Action<KubernetesObject> read)
     {
         foreach (var item in objects)
@@ -44,7 +44,7 @@ internal sealed class ObjectSet
         }
     }
 
-    /// <summary>Returns true if an operator creates the Secret from one of the objects. Its values are unknown.</summary>
+    /// <summary>Determines whether an ExternalSecret or SealedSecret generates a Secret. Its values are unknown.</summary>
     public bool CreatesSecret(string ns, string name) => _createdSecrets.Contains((ns, name));
 
     public KubernetesObject? Find(string kind, string ns, string name) => _byName.GetValueOrDefault((kind, ns, name));

@@ -2,7 +2,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Values that are objects of Kubernetes.</summary>
+/// <summary>Provides helpers for evaluated values that represent Kubernetes objects.</summary>
 internal static class ObjectValues
 {
     extension(Value item)
@@ -16,14 +16,18 @@ internal static class ObjectValues
         public string Namespace => item["metadata"]["namespace"].Text is { Length: > 0 } stated ? stated : "default";
     }
 
-    /// <summary>The items of a list; any other object itself.</summary>
-    public static IEnumerable<Value> ObjectsIn(Value document) =>
-        document.ObjectKind.EndsWith("List", StringComparison.Ordinal) && document.Entries.ContainsKey("items")
-            ? document["items"].Items.SelectMany(ObjectsIn)
-        : document.ObjectKind.Length > 0 ? [document]
-        : [];
+    /// <summary>Returns the items of a List recursively, the document itself if it is another object, or else nothing.</summary>
+    public static IEnumerable<Value> ObjectsIn(Value document)
+    {
+        if (document.ObjectKind.EndsWith("List", StringComparison.Ordinal) && document.Entries.ContainsKey("items"))
+        {
+            return document["items"].Items.SelectMany(ObjectsIn);
+        }
 
-    /// <summary>The objects, of which those that name no namespace get the one that they are installed in.</summary>
+        return document.ObjectKind.Length > 0 ? [document] : [];
+    }
+
+    /// <summary>Sets the namespace, in place, on the objects that specify none, and returns all objects.</summary>
     public static List<Value> InNamespace(IEnumerable<Value> objects, string? ns)
     {
         var all = objects.ToList();

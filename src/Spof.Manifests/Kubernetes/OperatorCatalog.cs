@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>A resource from which an operator makes a replicated store, with what the operator's own documentation says of it.</summary>
+/// <summary>Describes a custom resource from which an operator creates a replicated store, per the operator's docs.</summary>
 internal sealed record OperatorResource
 {
     public required string Group { get; init; }
@@ -9,83 +9,83 @@ internal sealed record OperatorResource
 
     public required ImmutableArray<OperatorPart> Parts { get; init; }
 
-    /// <summary>Label of the pods whose value is the resource's name, for Services that people write; null when unknown.</summary>
+    /// <summary>The pod label that holds the resource name, used to resolve hand-written Services. Null if unknown.</summary>
     public string? NameLabel { get; init; }
 
-    /// <summary>Label of the pods that tells copies from the primary.</summary>
+    /// <summary>The pod label that distinguishes replicas from the primary.</summary>
     public string? RoleLabel { get; init; }
 
-    /// <summary>Where the resource states anti-affinity; null when the operator has none of its own.</summary>
+    /// <summary>The operator-specific syntax, if any, in which the resource configures pod anti-affinity.</summary>
     public AntiAffinityStyle AntiAffinity { get; init; }
 
-    /// <summary>The annotations that make the operator stop all instances, each with a text that its value contains.</summary>
+    /// <summary>The annotations that stop all instances, each with a string that its value must contain.</summary>
     public ImmutableArray<(string Name, string Value)> StopAnnotations { get; init; } = [];
 
-    /// <summary>For a connection pooler, returns the host that the resource forwards to; null for a store.</summary>
+    /// <summary>Returns the host that a connection pooler forwards to. The property is null for a data store.</summary>
     public Func<YamlNode, string?>? GetBackend { get; init; }
 }
 
-/// <summary>How an operator states that its pods keep apart.</summary>
+/// <summary>Specifies how an operator's custom resource configures pod anti-affinity.</summary>
 internal enum AntiAffinityStyle
 {
-    /// <summary>Only what the pod template of the resource says.</summary>
+    /// <summary>Anti-affinity comes only from the resource's pod template.</summary>
     None,
 
     /// <summary>
-    /// CloudNativePG: <c>spec.affinity.{enablePodAntiAffinity,podAntiAffinityType,topologyKey}</c>, preferred by host unless stated.
+    /// Uses <c>spec.affinity.{enablePodAntiAffinity,podAntiAffinityType,topologyKey}</c>. The default is preferred, by host.
     /// </summary>
     CloudNativePg,
 
-    /// <summary>Percona: <c>affinity.antiAffinityTopologyKey</c> beside the size, required when stated and not "none".</summary>
+    /// <summary>Uses <c>affinity.antiAffinityTopologyKey</c>, which is a hard requirement if set and not "none".</summary>
     Percona,
 }
 
-/// <summary>One set of instances of an operator resource.</summary>
+/// <summary>Describes one group of instances that an operator creates, such as the data nodes or the sentinels.</summary>
 internal sealed record OperatorPart
 {
-    /// <summary>Appended to the logical id; empty for the store itself, <c>#sentinel</c> and the like for what watches over it.</summary>
+    /// <summary>The suffix of the logical ID: empty for the store, or for example <c>#sentinel</c> for a coordinator.</summary>
     public string Suffix { get; init; } = "";
 
     public required string Technology { get; init; }
 
     public required ComponentKind Component { get; init; }
 
-    /// <summary>Path of the number of instances; <c>[]</c> adds up over the items of a list.</summary>
+    /// <summary>The path of the instance count under <c>spec</c>. A <c>[]</c> segment sums over the items of a list.</summary>
     public required string CountPath { get; init; }
 
     public required int DefaultCount { get; init; }
 
-    /// <summary>True when the part exists only where <see cref="CountPath"/> is stated.</summary>
+    /// <summary>Whether the component exists only if the resource has a value at <see cref="CountPath"/>.</summary>
     public bool IsOptional { get; init; }
 
     public required ReplicationStyle Style { get; init; }
 
     public Failover Failover { get; init; } = Failover.Automatic;
 
-    /// <summary>Host names that the operator makes; <c>{0}</c> is the name of the resource.</summary>
+    /// <summary>The Service names that the operator creates, in which <c>{0}</c> is the resource name.</summary>
     public ImmutableArray<(string Pattern, Access Serves)> Names { get; init; } = [];
 
     public int? Port { get; init; }
 
-    /// <summary>Where the resource states scheduling as a pod specification does; "" is the specification of the resource itself.</summary>
+    /// <summary>The path of the pod scheduling settings under <c>spec</c>. An empty string means <c>spec</c> itself.</summary>
     public string? PodTemplatePath { get; init; }
 
     /// <summary>
-    /// Labels that the operator puts on the pods besides <see cref="OperatorResource.NameLabel"/>; <c>{0}</c> is the name of the
-    /// resource. Selectors that the resource states are held against them.
+    /// The pod labels that the operator adds besides <see cref="OperatorResource.NameLabel"/>, in which <c>{0}</c> is the
+    /// resource name. Selectors in the resource are matched against them.
     /// </summary>
     public ImmutableArray<(string Key, string Value)> PodLabels { get; init; } = [];
 
     /// <summary>
-    /// Where the resource states how many standbys each write waits for, and without which it does not return; null when it cannot.
+    /// The path of the setting for the number of standbys that must acknowledge each write, or null if there is none.
     /// </summary>
     public string? SynchronousPath { get; init; }
 
-    /// <summary>Why copies of the data are not known from the resource alone; null when they are.</summary>
+    /// <summary>The reason why the resource does not determine how data is replicated, or null if it does.</summary>
     public string? DataUnknown { get; init; }
 }
 
-/// <summary>The operator resources that are read.</summary>
+/// <summary>Lists the supported custom resources of Kubernetes operators.</summary>
 internal sealed class OperatorCatalog
 {
     private readonly Dictionary<(string, string), OperatorResource> _table;
@@ -93,7 +93,7 @@ internal sealed class OperatorCatalog
     private OperatorCatalog(IEnumerable<OperatorResource> resources) =>
         _table = resources.DistinctBy(r => (r.Group, r.Kind)).ToDictionary(r => (r.Group, r.Kind));
 
-    /// <summary>The operators that are known without a catalog.</summary>
+    /// <summary>The operators that are supported without a custom catalog.</summary>
     public static OperatorCatalog BuiltIn { get; } =
         new([
             // https://cloudnative-pg.io: Services <name>-rw (primary), -ro (standbys), -r (any).
@@ -115,13 +115,13 @@ internal sealed class OperatorCatalog
                         DefaultCount = 1,
                         Style = ReplicationStyle.PrimaryReplica,
                         Port = 5432,
-                        // The older minSyncReplicas gives way to availability: the operator lowers it while standbys are away.
+                        // The older minSyncReplicas is ignored, because the operator lowers it while standbys are unavailable.
                         SynchronousPath = "postgresql/synchronous",
                         Names = [("{0}-rw", Access.Both), ("{0}-ro", Access.Read), ("{0}-r", Access.Read)],
                     },
                 ],
             },
-            // A CloudNativePG Pooler has a Service of its own name, and forwards to the Service of its type (rw by default).
+            // A CloudNativePG Pooler has a Service with its own name and forwards to the Service for its type (rw by default).
             new()
             {
                 Group = "postgresql.cnpg.io",
@@ -188,7 +188,8 @@ internal sealed class OperatorCatalog
                     },
                 ],
             },
-            // Spotahome redis-operator: Services rfs-<name> (sentinels), rfr-<name>, rfrm-<name> (master), rfrs-<name> (replicas).
+            // Spotahome redis-operator: Services rfs-<name> (sentinels), rfr-<name>, rfrm-<name> (master), rfrs-<name>
+            // (replicas).
             new()
             {
                 Group = "databases.spotahome.com",
@@ -271,7 +272,7 @@ internal sealed class OperatorCatalog
                     },
                 ],
             },
-            // Percona XtraDB Cluster: Galera, every member takes writes, a majority must be up.
+            // Percona XtraDB Cluster uses Galera: every member accepts writes, and a majority must be available.
             new()
             {
                 Group = "pxc.percona.com",
@@ -364,7 +365,7 @@ internal sealed class OperatorCatalog
 
     public IEnumerable<OperatorResource> All => _table.Values;
 
-    /// <summary>Returns this catalog with more operators. For the same group and kind, the first added one wins.</summary>
+    /// <summary>Returns a catalog with additional operators, which take precedence for the same group and kind.</summary>
     public OperatorCatalog With(IEnumerable<OperatorResource> resources) => new(resources.Concat(All));
 
     public OperatorResource? Find(string group, string kind) => _table.GetValueOrDefault((group, kind));

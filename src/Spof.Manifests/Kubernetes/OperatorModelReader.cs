@@ -3,7 +3,9 @@ using Spof.Text;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Converts an item of <c>operators</c> in a catalog. <c>schema/spof-catalogue.schema.json</c> defines the format.</summary>
+/// <summary>
+/// Converts an item of <c>operators</c> in a catalog. <c>schema/spof-catalogue.schema.json</c> defines the format.
+/// </summary>
 internal static partial class OperatorModelReader
 {
     private const string NamePlaceholder = "{name}";
@@ -128,7 +130,7 @@ internal static partial class OperatorModelReader
     private static IEnumerable<(string, Access)> ReadServices(JsonFields fields, string name, Access access) =>
         fields.GetItems(name).Select(item => (ReadPattern(fields, item), access));
 
-    /// <summary>Converts a text that can contain <c>{name}</c> to a format string.</summary>
+    /// <summary>Converts a string that may contain <c>{name}</c> to a format string.</summary>
     private static string ReadPattern(JsonFields fields, JsonValue value)
     {
         var literal = value.Text.Replace(NamePlaceholder, "", StringComparison.Ordinal);
@@ -143,7 +145,7 @@ internal static partial class OperatorModelReader
     [GeneratedRegex(@"^spec(\.[\w-]+)+$")]
     private static partial Regex PlainPath();
 
-    /// <summary>A plain path, or a field in each item of a list: <c>spec.pools[].size</c>.</summary>
+    /// <summary>Matches a dotted path, or a field in each item of a list, such as <c>spec.pools[].size</c>.</summary>
     [GeneratedRegex(@"^spec((\.[\w-]+)+|\.[\w-]+\[\]\.[\w-]+)$")]
     private static partial Regex CountPath();
 }

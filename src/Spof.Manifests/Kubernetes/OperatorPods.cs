@@ -1,9 +1,9 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Finds the resource whose operator makes the selected pods: they are in no manifest and carry the name of their resource.</summary>
+/// <summary>Resolves selectors for operator-created pods, which are in no manifest but carry their resource's name.</summary>
 internal sealed class OperatorPods(ObjectSet objects)
 {
-    /// <returns>Id of the resource and what the pods of the asked role serve; null when no known operator makes such pods.</returns>
+    /// <summary>Returns the resource's ID and the access that the selected role serves, or null if no operator matches.</summary>
     public (string ResourceId, Access Serves)? Find(string ns, IReadOnlyList<YamlEntry> selector)
     {
         foreach (var known in objects.Operators.All)

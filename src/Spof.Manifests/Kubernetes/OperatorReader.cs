@@ -4,13 +4,13 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Turns operator resources into workloads with replication and the host names that the operator makes.</summary>
+/// <summary>Converts operator custom resources to replicated workloads and the Services that the operator creates.</summary>
 internal sealed class OperatorReader(ObjectSet objects)
 {
-    /// <summary>The routes from connection poolers to their stores. <see cref="Read"/> fills it.</summary>
+    /// <summary>The routes from connection poolers to their stores, populated by <see cref="Read"/>.</summary>
     public List<RouteDeclaration> Routes { get; } = [];
 
-    /// <summary>A note for each resource that is turned off, and an error for each invalid replica count. <see cref="Read"/> fills it.</summary>
+    /// <summary>The gaps for stopped resources and invalid replica counts, populated by <see cref="Read"/>.</summary>
     public List<Gap> Gaps { get; } = [];
 
     public List<(WorkloadDeclaration Workload, IReadOnlyList<NameDeclaration> Names)> Read()
@@ -89,8 +89,7 @@ internal sealed class OperatorReader(ObjectSet objects)
             unknowns.Add(new Unknown("replication", reason, resource.At));
         }
 
-        var synchronous = part.SynchronousPath is { } path ? Synchronous(resource, path) : null;
-        var isSharded = resource.Spec?["replsets"]?.Items.Count > 1;
+        var replication = CreateReplication(resource, part, coordinators);
         return new WorkloadDeclaration
         {
             Id = id,
@@ -102,30 +101,43 @@ internal sealed class OperatorReader(ObjectSet objects)
             Placement = Placement(resource, known, part),
             Update = UpdateStyle.Rolling,
             Repair = SelfRepair.OnExitOrUnhealthy,
-            // Like a StatefulSet: the data of a member must not be used twice.
+            // As in a StatefulSet, a member's data must not be used by two pods, so it moves only after its node is removed.
             Relocation = part.Component.IsStore() ? Relocation.OnceHostIsGone : Relocation.Elsewhere,
             Kind = part.Component,
             Technology = part.Technology,
-            Replication = new ReplicationDeclaration
-            {
-                Style = isSharded ? ReplicationStyle.Sharded : part.Style,
-                Failover = part.Failover,
-                Members = [id],
-                ClusterName = resource.Name,
-                CoordinatorHosts = part.Suffix == "" ? coordinators : [],
-                Destinations = part.Component == ComponentKind.Broker ? DestinationsOf(resource) : [],
-                SynchronousStandbys = synchronous?.Standbys ?? 0,
-                Evidence = synchronous is { } waits ? [resource.ToEvidence(), waits.At] : [resource.ToEvidence()],
-            },
+            Replication = replication,
             At = resource.ToEvidence(),
             Variants = [.. resource.Variants.Select(v => v.ToEvidence())],
             Unknowns = unknowns.ToImmutable(),
         };
     }
 
+    private ReplicationDeclaration CreateReplication(
+        KubernetesObject resource,
+        OperatorPart part,
+        ImmutableArray<string> coordinators
+    )
+    {
+        var synchronous = part.SynchronousPath is { } path ? Synchronous(resource, path) : null;
+        var style = resource.Spec?["replsets"]?.Items.Count > 1 ? ReplicationStyle.Sharded : part.Style;
+        var coordinatorHosts = part.Suffix == "" ? coordinators : [];
+        var destinations = part.Component == ComponentKind.Broker ? DestinationsOf(resource) : [];
+        return new ReplicationDeclaration
+        {
+            Style = style,
+            Failover = part.Failover,
+            Members = [resource.Id + part.Suffix],
+            ClusterName = resource.Name,
+            CoordinatorHosts = coordinatorHosts,
+            Destinations = destinations,
+            SynchronousStandbys = synchronous?.Standbys ?? 0,
+            Evidence = synchronous is { } setting ? [resource.ToEvidence(), setting.At] : [resource.ToEvidence()],
+        };
+    }
+
     private (Count, Evidence) InstancesOf(KubernetesObject resource, OperatorPart part)
     {
-        // Strimzi moved the number of brokers into node pools of their own.
+        // Newer Strimzi versions declare the broker count in separate KafkaNodePool resources.
         var pools =
             resource.Kind == "Kafka" && part.Suffix == ""
                 ? objects.OfKind("KafkaNodePool").Where(p => IsBrokerPoolOf(p, resource)).ToList()
@@ -162,7 +174,8 @@ internal sealed class OperatorReader(ObjectSet objects)
         return (Count.Exactly((int)count), at);
     }
 
-    // With durability "preferred" the operator lowers the number while standbys are away; standbys of other clusters count as well.
+    // With dataDurability "preferred", the operator lowers the number while standbys are unavailable. With standbyNamesPre or
+    // standbyNamesPost, standbys outside the cluster also count. In both cases no fixed requirement is known.
     private static (int Standbys, Evidence At)? Synchronous(KubernetesObject resource, string path)
     {
         if (
@@ -211,17 +224,14 @@ internal sealed class OperatorReader(ObjectSet objects)
                     .Select(host => new DestinationCopies(null, BrokerDefaults.QuorumSize, null, host.ToEvidence()))
             );
 
-    /// <summary>A queue that names no type has that of its broker, and is a classic one where that names none either.</summary>
+    /// <summary>Reads a queue's replica count. A queue without a type uses the broker's default, or else is classic.</summary>
     private DestinationCopies CopiesOf(KubernetesObject queue, KubernetesObject broker)
     {
         var type = (queue.Spec!["type"] ?? queue.Spec.Find("arguments", "x-queue-type"))?.Text;
         var isClassic = type is null ? !QueueDefaultsOf(broker).Any() : type == "classic";
-        return new(
-            queue.Spec["name"]?.Text ?? queue.Name,
-            isClassic ? 1 : BrokerDefaults.QuorumSize,
-            null,
-            type is null ? queue.ToEvidence(Certainty.Inferred) : queue.ToEvidence()
-        );
+        var replicas = isClassic ? 1 : BrokerDefaults.QuorumSize;
+        var evidence = type is null ? queue.ToEvidence(Certainty.Inferred) : queue.ToEvidence();
+        return new(queue.Spec["name"]?.Text ?? queue.Name, replicas, null, evidence);
     }
 
     private static bool IsPartOf(KubernetesObject part, KubernetesObject kafka) =>
@@ -280,11 +290,12 @@ internal sealed class OperatorReader(ObjectSet objects)
                 : new PlacementDeclaration();
         }
 
-        var template = part.PodTemplatePath is { } path
-            ? path == ""
-                ? resource.Spec
-                : resource.Spec?.Find(path.Split('/'))
-            : null;
+        var template = part.PodTemplatePath switch
+        {
+            null => null,
+            "" => resource.Spec,
+            var path => resource.Spec?.Find(path.Split('/')),
+        };
         return template is null
             ? new PlacementDeclaration()
             : PlacementReader.Read(resource.Namespace, labels, template).Placement;
@@ -293,22 +304,18 @@ internal sealed class OperatorReader(ObjectSet objects)
     private static PlacementDeclaration With(PlacementDeclaration placement, SpreadDeclaration? spread) =>
         spread is null ? placement : placement with { Spread = placement.Spread.Add(spread) };
 
-    private static SpreadDeclaration? Spread(string topologyKey, bool isHard, SourcePosition at) =>
-        Topology.KindOf(topologyKey) is { } kind
-            ? new SpreadDeclaration(
-                kind,
-                null,
-                null,
-                isHard,
-                new Evidence(
-                    EvidenceLayer.Manifest,
-                    at,
-                    $"anti-affinity {(isHard ? "required" : "preferred")}, topologyKey: {topologyKey}"
-                )
-            )
-            : null;
+    private static SpreadDeclaration? Spread(string topologyKey, bool isHard, SourcePosition at)
+    {
+        if (Topology.KindOf(topologyKey) is not { } kind)
+        {
+            return null;
+        }
 
-    /// <summary>The labels that the operator puts on its pods.</summary>
+        var text = $"anti-affinity {(isHard ? "required" : "preferred")}, topologyKey: {topologyKey}";
+        return new SpreadDeclaration(kind, null, null, isHard, new Evidence(EvidenceLayer.Manifest, at, text));
+    }
+
+    /// <summary>Returns the labels that the operator adds to its pods.</summary>
     private static YamlMapping Labels(KubernetesObject resource, OperatorResource known, OperatorPart part)
     {
         var labels = part.PodLabels.Select(l =>
@@ -323,7 +330,7 @@ internal sealed class OperatorReader(ObjectSet objects)
             new(key, resource.At, new YamlScalar(resource.At, null, value, isPlain: false));
     }
 
-    /// <summary>The numbers at a path; null where one is absent.</summary>
+    /// <summary>Returns the instance count nodes at a path, with null for each one that is absent.</summary>
     private static IEnumerable<YamlNode?> Numbers(YamlNode? spec, string path)
     {
         var list = path.IndexOf("[]/", StringComparison.Ordinal);

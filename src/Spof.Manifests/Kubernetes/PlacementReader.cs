@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Reads where the scheduler may or must put the instances of a pod template.</summary>
+/// <summary>Reads the scheduling constraints of a pod template.</summary>
 internal sealed class PlacementReader
 {
     private readonly string _namespace;
@@ -17,9 +17,10 @@ internal sealed class PlacementReader
         _labels = labels;
     }
 
-    /// <param name="ns">Namespace of the pods.</param>
-    /// <param name="labels">Labels of the pods.</param>
-    /// <param name="podSpec">Specification of the pods.</param>
+    /// <summary>Reads the scheduling constraints of a standard pod spec.</summary>
+    /// <param name="ns">The namespace of the pods.</param>
+    /// <param name="labels">The labels of the pods.</param>
+    /// <param name="podSpec">The pod spec.</param>
     public static (PlacementDeclaration Placement, IReadOnlyList<Unknown> Unknowns) Read(
         string ns,
         YamlNode? labels,
@@ -42,7 +43,7 @@ internal sealed class PlacementReader
         );
     }
 
-    /// <summary>The same from a resource that states the parts in places of its own.</summary>
+    /// <summary>Reads the scheduling constraints of a custom resource that stores them in its own fields.</summary>
     public static PlacementDeclaration Read(
         string ns,
         YamlNode? labels,
@@ -59,49 +60,73 @@ internal sealed class PlacementReader
         return reader.Result();
     }
 
-    /// <summary>The selectors of required anti-affinity, and of spread constraints that leave no room for two pods on one host.</summary>
-    public static YamlNode[] AvoidedPods(YamlNode podSpec) =>
-        podSpec["affinity"] is null && podSpec["topologySpreadConstraints"] is null
-            ? []
-            :
-            [
-                .. (podSpec.Find("affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution")?.Items ?? [])
-                    .Concat(
-                        podSpec["topologySpreadConstraints"]
-                            ?.Items.Where(c => c["minDomains"]?.Integer > 1 && c["maxSkew"]?.Integer == 1) ?? []
-                    )
-                    .Where(term => Topology.KindOf(term["topologyKey"]?.Text) is not null)
-                    .Select(term => term["labelSelector"])
-                    .OfType<YamlNode>(),
-            ];
+    /// <summary>Returns the selectors of required anti-affinity terms and of spread constraints that forbid co-location.</summary>
+    public static YamlNode[] AvoidedPods(YamlNode podSpec)
+    {
+        if (podSpec["affinity"] is null && podSpec["topologySpreadConstraints"] is null)
+        {
+            return [];
+        }
 
-    /// <summary>Labels choose only among the pools that are tolerated. Of several terms of an affinity any may hold, so none is asked for.</summary>
+        var antiAffinityTerms = podSpec
+            .Find("affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution")
+            ?.Items
+            ?? [];
+        var strictSpreads = podSpec["topologySpreadConstraints"]
+            ?.Items.Where(c => c["minDomains"]?.Integer > 1 && c["maxSkew"]?.Integer == 1) ?? [];
+        return
+        [
+            .. antiAffinityTerms
+                .Concat(strictSpreads)
+                .Where(term => Topology.KindOf(term["topologyKey"]?.Text) is not null)
+                .Select(term => term["labelSelector"])
+                .OfType<YamlNode>(),
+        ];
+    }
+
+    /// <summary>Adds the tolerations and the required node labels, which select among the tolerated node pools.</summary>
     private static PlacementDeclaration WithTolerations(PlacementDeclaration placement, YamlNode tolerations, YamlNode podSpec) =>
         placement with
         {
-            Tolerations =
-            [
-                .. tolerations.Items.Select(t => new Taint(
-                    Filled(t["key"]),
-                    t["operator"]?.Text == "Exists" ? null : t["value"]?.Text ?? "",
-                    Filled(t["effect"])
-                )),
-            ],
-            NodeLabels =
-            [
-                .. (podSpec["nodeSelector"]?.Entries ?? []).Select(label =>
-                    ImmutableArray.Create($"{label.Key}={label.Value.Text}")
-                ),
-                .. from term in podSpec
-                    .Find("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms")
-                    ?.Items
-                    is [var only]
-                    ? only["matchExpressions"]?.Items ?? []
-                    : []
-                where term["operator"]?.Text == "In"
-                select (term["values"]?.Items ?? []).Select(value => $"{term["key"]?.Text}={value.Text}").ToImmutableArray(),
-            ],
+            Tolerations = [.. tolerations.Items.Select(ReadToleration)],
+            NodeLabels = [.. GetRequiredNodeLabels(podSpec)],
         };
+
+    private static Taint ReadToleration(YamlNode toleration) =>
+        new(
+            Filled(toleration["key"]),
+            toleration["operator"]?.Text == "Exists" ? null : toleration["value"]?.Text ?? "",
+            Filled(toleration["effect"])
+        );
+
+    /// <summary>Returns the node label requirements, each as a list of alternative <c>key=value</c> pairs.</summary>
+    private static IEnumerable<ImmutableArray<string>> GetRequiredNodeLabels(YamlNode podSpec)
+    {
+        foreach (var label in podSpec["nodeSelector"]?.Entries ?? [])
+        {
+            yield return [$"{label.Key}={label.Value.Text}"];
+        }
+
+        // Several node selector terms are alternatives, so none of them is required.
+        var terms = podSpec.Find(
+            "affinity",
+            "nodeAffinity",
+            "requiredDuringSchedulingIgnoredDuringExecution",
+            "nodeSelectorTerms"
+        );
+        if (terms?.Items is not [var term])
+        {
+            yield break;
+        }
+
+        foreach (var expression in term["matchExpressions"]?.Items ?? [])
+        {
+            if (expression["operator"]?.Text == "In")
+            {
+                yield return [.. (expression["values"]?.Items ?? []).Select(value => $"{expression["key"]?.Text}={value.Text}")];
+            }
+        }
+    }
 
     private static string? Filled(YamlNode? node) => node?.Text is [_, ..] text ? text : null;
 
@@ -174,7 +199,7 @@ internal sealed class PlacementReader
         }
     }
 
-    /// <summary>Pods that require affinity to each other all follow the first one into its host or zone.</summary>
+    /// <summary>Reads required pod affinity. Pods with affinity to each other all run in the first pod's host or zone.</summary>
     private void ReadAffinity(YamlNode? affinity)
     {
         foreach (var term in affinity?["requiredDuringSchedulingIgnoredDuringExecution"]?.Items ?? [])
@@ -196,7 +221,7 @@ internal sealed class PlacementReader
         return isOwnNamespace && LabelSelector.Matches(term["labelSelector"], _labels);
     }
 
-    // A term about other pods keeps nothing apart among these.
+    // A term that selects only other pods does not spread this workload's instances.
     private void AddAntiAffinity(YamlNode term, bool isHard)
     {
         var key = term["topologyKey"]?.Text;
@@ -225,7 +250,7 @@ internal sealed class PlacementReader
         }
     }
 
-    // Terms are alternatives, expressions of one term all hold; a term without a limit lifts the limit.
+    // Terms are ORed and the expressions in a term are ANDed, so one unrestricted term removes the restriction.
     private void ReadNodeAffinity(YamlNode? required)
     {
         var terms = required?["nodeSelectorTerms"]?.Items ?? [];

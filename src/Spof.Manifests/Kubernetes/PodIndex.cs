@@ -21,29 +21,37 @@ internal sealed class PodIndex
         }
     }
 
-    /// <summary>Namespaces that workloads run in.</summary>
+    /// <summary>The namespaces that contain workloads.</summary>
     public IEnumerable<string> Namespaces => _byNamespace.Select(n => n.Key);
 
-    /// <summary>All workloads of a namespace.</summary>
+    /// <summary>Returns all workloads in a namespace.</summary>
     public IEnumerable<WorkloadReading> AllOf(string ns) => _byNamespace[ns];
 
-    /// <summary>Workloads of a namespace that a selector with <c>matchLabels</c> and <c>matchExpressions</c> selects.</summary>
+    /// <summary>Returns the workloads in a namespace that match <c>matchLabels</c> and <c>matchExpressions</c>.</summary>
     public ImmutableArray<WorkloadReading> Matching(string ns, YamlNode selector)
     {
-        var candidates =
-            selector["matchLabels"]?.Entries is { Count: > 0 } labels ? Select(ns, labels)
-            : selector["matchExpressions"]?.Items.FirstOrDefault(e => e["operator"]?.Text == "In") is { } among
-                ? (among["values"]?.Items ?? []).SelectMany(v =>
-                    _byLabel.GetValueOrDefault((ns, among["key"]?.Text ?? "", v.Text ?? "")) ?? []
-                )
-            : AllOf(ns);
+        IEnumerable<WorkloadReading> candidates;
+        if (selector["matchLabels"]?.Entries is { Count: > 0 } labels)
+        {
+            candidates = Select(ns, labels);
+        }
+        else if (selector["matchExpressions"]?.Items.FirstOrDefault(e => e["operator"]?.Text == "In") is { } inExpression)
+        {
+            candidates = (inExpression["values"]?.Items ?? []).SelectMany(v =>
+                _byLabel.GetValueOrDefault((ns, inExpression["key"]?.Text ?? "", v.Text ?? "")) ?? []
+            );
+        }
+        else
+        {
+            candidates = AllOf(ns);
+        }
         return [.. candidates.Where(w => LabelSelector.Matches(selector, w.Labels))];
     }
 
-    /// <summary>Workloads of a namespace whose pods carry every pair; a selector without pairs selects nothing.</summary>
+    /// <summary>Returns the workloads in a namespace whose pods have all given labels. An empty list matches nothing.</summary>
     public ImmutableArray<WorkloadReading> Select(string ns, IReadOnlyList<YamlEntry> selector)
     {
-        // The pair that the fewest carry leaves the least to compare.
+        // Start from the rarest label to minimize the number of comparisons.
         List<WorkloadReading>? fewest = null;
         foreach (var pair in selector)
         {
@@ -61,21 +69,23 @@ internal sealed class PodIndex
         return fewest is null ? [] : [.. fewest.Where(w => LabelSelector.MatchesMap(selector, w.Labels))];
     }
 
-    /// <summary>The declaration of a workload, with the others that it keeps away from.</summary>
+    /// <summary>Returns a workload's declaration, with the IDs of the other workloads that it must not be placed with.</summary>
     public WorkloadDeclaration WithAvoided(WorkloadReading workload)
     {
         var declared = workload.Declaration;
-        return
-            workload
-                .Avoids.SelectMany(s => Matching(declared.Scope, s))
-                .Select(w => w.Declaration.Id)
-                .Where(id => id != declared.Id)
-                .ToImmutableArray()
-                is [_, ..] others
-            ? declared with
-            {
-                Placement = declared.Placement with { ApartFrom = others },
-            }
-            : declared;
+        var avoidedIds = workload
+            .Avoids.SelectMany(s => Matching(declared.Scope, s))
+            .Select(w => w.Declaration.Id)
+            .Where(id => id != declared.Id)
+            .ToImmutableArray();
+        if (avoidedIds.IsEmpty)
+        {
+            return declared;
+        }
+
+        return declared with
+        {
+            Placement = declared.Placement with { ApartFrom = avoidedIds },
+        };
     }
 }

@@ -1,16 +1,16 @@
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Finds the workloads that a network policy names. A selector that takes in every workload of a namespace, by asking for nothing or
-/// for a label that all carry, names none of them.
+/// Finds the workloads that the selectors of a NetworkPolicy identify. A selector that matches every workload in a namespace,
+/// because it is empty or uses a label that all of them share, identifies none.
 /// </summary>
 internal sealed class PolicyPeers(ObjectSet objects, PodIndex pods)
 {
     private readonly Namespaces _namespaces = new(objects, pods.Namespaces);
     private readonly OperatorPods _operatorPods = new(objects);
 
-    /// <summary>Workloads that a pod selector names in one namespace.</summary>
-    /// <returns>Ids; none when no workload carries the labels; null when the selector names no one in particular.</returns>
+    /// <summary>Finds the workloads that a pod selector identifies in one namespace.</summary>
+    /// <returns>The workload IDs, which are empty if nothing matches, or null if the selector is not specific.</returns>
     public ImmutableArray<string>? Named(string ns, YamlNode? selector)
     {
         if (!LabelSelector.AsksForLabel(selector))
@@ -24,13 +24,16 @@ internal sealed class PolicyPeers(ObjectSet objects, PodIndex pods)
             return null;
         }
 
-        return !selected.IsEmpty ? [.. selected.Select(w => w.Declaration.Id)]
-            : _operatorPods.Find(ns, selector!["matchLabels"]?.Entries ?? []) is { } made ? [made.ResourceId]
-            : [];
+        if (!selected.IsEmpty)
+        {
+            return [.. selected.Select(w => w.Declaration.Id)];
+        }
+
+        return _operatorPods.Find(ns, selector!["matchLabels"]?.Entries ?? []) is { } owner ? [owner.ResourceId] : [];
     }
 
-    /// <summary>Workloads that a peer of a rule names, seen from the policy's namespace.</summary>
-    /// <returns>As <see cref="Named"/>.</returns>
+    /// <summary>Finds the workloads that a rule's peer identifies, relative to the policy's namespace.</summary>
+    /// <returns>The workload IDs, which are empty if nothing matches, or null if the peer is not specific.</returns>
     public ImmutableArray<string>? NamedBy(YamlNode peer, string ns)
     {
         if (peer["namespaceSelector"] is not YamlMapping spaces)
@@ -43,7 +46,7 @@ internal sealed class PolicyPeers(ObjectSet objects, PodIndex pods)
             return [.. _namespaces.Select(spaces).SelectMany(n => Named(n, peer["podSelector"]) ?? [])];
         }
 
-        // A whole namespace stands for its workload where it runs only one.
+        // A namespace selector alone identifies a workload only if the selected namespaces contain exactly one.
         var all = LabelSelector.AsksForLabel(spaces)
             ? _namespaces.Select(spaces).SelectMany(n => pods.AllOf(n)).Take(2).ToArray()
             : [];

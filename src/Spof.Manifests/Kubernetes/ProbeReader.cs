@@ -3,7 +3,7 @@ using Spof.Text;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Reads which pages the kubelet asks of a container: by itself, or through a command such as curl.</summary>
+/// <summary>Reads the HTTP paths that a container's probes request, with <c>httpGet</c> or a command such as curl.</summary>
 internal static class ProbeReader
 {
     private const string Liveness = "livenessProbe";
@@ -34,19 +34,24 @@ internal static class ProbeReader
             return request["path"]?.Text ?? "/";
         }
 
-        // Without being told to fail, curl is content with any answer.
+        // Without --fail, curl succeeds on any status code, so the probe does not depend on the response.
         string[] words =
         [
             .. (probe.Find("exec", "command")?.Items ?? []).SelectMany(word => CommandWords.Split(word.Text ?? "")),
         ];
-        return words.Any(w => w is "wget" or "--fail" || (w is ['-', not '-', ..] && w.Contains('f', StringComparison.Ordinal)))
-            ? words
-                .Select(w =>
-                    Uri.TryCreate(w, UriKind.Absolute, out var uri) && uri is { IsLoopback: true, IsFile: false }
-                        ? uri.AbsolutePath
-                        : null
-                )
-                .FirstOrDefault(p => p is not null)
-            : null;
+        if (!words.Any(EnablesFailureOnHttpError))
+        {
+            return null;
+        }
+
+        return words.Select(GetLoopbackPath).FirstOrDefault(path => path is not null);
     }
+
+    private static bool EnablesFailureOnHttpError(string word) =>
+        word is "wget" or "--fail" || (word is ['-', not '-', ..] && word.Contains('f', StringComparison.Ordinal));
+
+    private static string? GetLoopbackPath(string word) =>
+        Uri.TryCreate(word, UriKind.Absolute, out var uri) && uri is { IsLoopback: true, IsFile: false }
+            ? uri.AbsolutePath
+            : null;
 }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Amounts as Kubernetes writes them: "500m", "1.5", "128Mi", "2e3".</summary>
+/// <summary>Parses Kubernetes resource quantities, such as "500m", "1.5", "128Mi" and "2e3".</summary>
 internal static class Quantity
 {
     private static readonly (string Suffix, decimal Factor)[] Suffixes =
@@ -24,7 +24,7 @@ internal static class Quantity
         ("E", 1e18m),
     ];
 
-    /// <returns>The amount in its base unit (cores, bytes); null for what is no amount, or none above zero.</returns>
+    /// <returns>The amount in its base unit (cores or bytes), or null if the text is not a positive quantity.</returns>
     public static decimal? Parse(string? text)
     {
         if (text is null)
@@ -33,14 +33,15 @@ internal static class Quantity
         }
 
         var (suffix, factor) = Array.Find(Suffixes, s => text.EndsWith(s.Suffix, StringComparison.Ordinal));
-        return
-            decimal.TryParse(
-                text.AsSpan(0, text.Length - (suffix?.Length ?? 0)),
-                NumberStyles.Float,
-                CultureInfo.InvariantCulture,
-                out var number
-            ) && number is > 0 and < 1_000_000_000_000_000
-            ? number * (suffix is null ? 1 : factor)
-            : null;
+        var digits = text.AsSpan(0, text.Length - (suffix?.Length ?? 0));
+        if (
+            !decimal.TryParse(digits, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+            || number is <= 0 or >= 1_000_000_000_000_000
+        )
+        {
+            return null;
+        }
+
+        return number * (suffix is null ? 1 : factor);
     }
 }

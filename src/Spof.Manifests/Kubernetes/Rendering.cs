@@ -6,9 +6,9 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>One chart or overlay while it is rendered: what it reads, what it may still spend, and what it could not do.</summary>
-/// <param name="reading">The scan.</param>
-/// <param name="format">Name of the format for people.</param>
+/// <summary>Tracks the files read, the remaining work budget and the gaps while one chart or overlay is rendered.</summary>
+/// <param name="reading">The state of the current scan.</param>
+/// <param name="format">The display name of the format, such as "Helm".</param>
 /// <param name="start">The file that defines or selects the chart or overlay.</param>
 internal sealed class Rendering(ManifestReading reading, string format, SourcePosition start)
 {
@@ -16,17 +16,17 @@ internal sealed class Rendering(ManifestReading reading, string format, SourcePo
 
     public FileSet Files => reading.Files;
 
-    /// <summary>The operators whose resources are read.</summary>
+    /// <summary>Gets the Kubernetes operators whose custom resources can be read.</summary>
     public OperatorCatalog Operators => reading.Models.Operators;
 
     public Budget Budget { get; } = reading.Files.Budget.Open(start, format);
 
     public List<Gap> Gaps { get; } = [];
 
-    /// <summary>Paths of the files that were read.</summary>
+    /// <summary>Gets the paths of the files that were opened.</summary>
     public HashSet<string> Read { get; } = [];
 
-    /// <summary>The file at a path of the tree; null where there is none.</summary>
+    /// <summary>Opens a scanned file and records it as an input. Returns null if the file does not exist.</summary>
     public ManifestFile? Open(string? path)
     {
         if (path is null || Files.Open(path) is not { } file)
@@ -39,13 +39,15 @@ internal sealed class Rendering(ManifestReading reading, string format, SourcePo
         return file;
     }
 
-    /// <exception cref="EvaluationException">The file is not in the tree.</exception>
+    /// <exception cref="EvaluationException">The file is not among the scanned files.</exception>
     public ManifestFile Open(string folder, Value relative) =>
         Open(RootedPath.Resolve(folder, relative.Text ?? ""))
         ?? throw new EvaluationException($"{Told(folder, relative.Text ?? "")} is not in the scanned files", relative.At);
 
-    /// <summary>The documents of a file; a broken one is a gap.</summary>
-    /// <exception cref="EvaluationException">Values for Helm are broken: without them another system would be judged.</exception>
+    /// <summary>Returns the YAML documents of a file and records a gap for each document that cannot be parsed.</summary>
+    /// <exception cref="EvaluationException">
+    /// A Helm values file cannot be parsed. Rendering without it would analyze a different system.
+    /// </exception>
     public List<Value> Documents(ManifestFile file, bool isHelm = false)
     {
         Gaps.AddRange(
@@ -59,7 +61,7 @@ internal sealed class Rendering(ManifestReading reading, string format, SourcePo
         ];
     }
 
-    /// <summary>Returns the Kubernetes objects in a document. Each one pays for the work that the rest of the scan does with it.</summary>
+    /// <summary>Returns the Kubernetes objects in a document and charges the budget for analyzing each of them later.</summary>
     /// <exception cref="EvaluationException">The budget is used up.</exception>
     public List<Value> PayForObjects(Value document)
     {
@@ -68,7 +70,7 @@ internal sealed class Rendering(ManifestReading reading, string format, SourcePo
         return objects;
     }
 
-    /// <summary>Does one step; where it fails that is a gap, and the others go on.</summary>
+    /// <summary>Runs one rendering step. A failure is recorded as a gap so that the remaining steps can continue.</summary>
     public void Try(SourcePosition at, Action step)
     {
         try
@@ -90,12 +92,12 @@ internal sealed class Rendering(ManifestReading reading, string format, SourcePo
         }
     }
 
-    /// <summary>Files of values, one over the other.</summary>
-    /// <exception cref="EvaluationException">One is not in the tree.</exception>
+    /// <summary>Reads and merges Helm values files. Later files override earlier ones.</summary>
+    /// <exception cref="EvaluationException">A file is not among the scanned files.</exception>
     public Value ValuesIn(string folder, params IEnumerable<Value> paths) =>
         Helm.HelmValues.Overlay(paths.SelectMany(path => Documents(Open(folder, path), isHelm: true)));
 
-    /// <summary>The values of a release of a chart, with those of the command line over them.</summary>
+    /// <summary>Applies the values files and <c>--set</c> options from the command line to the values of a release.</summary>
     public Value WithStated(Value values, string chart)
     {
         var all = Helm.HelmValues.Overlay(
@@ -113,9 +115,17 @@ internal sealed class Rendering(ManifestReading reading, string format, SourcePo
         static Value ContentOf(ManifestFile file) => new(file.Text, file.Start);
     }
 
-    /// <summary>What names a file may be a URL with a token in it.</summary>
-    private static string Told(string folder, string path) =>
-        FileNames.IsYaml(path)
-            ? $"'{(path.Contains(':') ? null : RootedPath.Resolve(folder, path)) ?? RootedPath.FileName(path)}'"
-            : "the referenced file";
+    /// <summary>
+    /// Describes a referenced file for a message. The reference may be a URL with a token, so URLs are not shown.
+    /// </summary>
+    private static string Told(string folder, string path)
+    {
+        if (!FileNames.IsYaml(path))
+        {
+            return "the referenced file";
+        }
+
+        var resolvedPath = path.Contains(':') ? null : RootedPath.Resolve(folder, path);
+        return $"'{resolvedPath ?? RootedPath.FileName(path)}'";
+    }
 }

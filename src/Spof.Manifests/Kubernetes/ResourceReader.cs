@@ -1,10 +1,11 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Reads what a container requests and what it is held to.</summary>
+/// <summary>Reads the CPU and memory requests and limits of a container.</summary>
 internal static class ResourceReader
 {
-    /// <param name="container">The container.</param>
-    /// <returns>Null when nothing is declared. A limit without a request is the request too, as the API server has it.</returns>
+    /// <returns>
+    /// The resources, or null if none are declared. As in the API server, a missing request defaults to the limit.
+    /// </returns>
     public static InstanceResources? ResourcesOfContainer(YamlNode container)
     {
         var evidence = ImmutableArray.CreateBuilder<Evidence>();

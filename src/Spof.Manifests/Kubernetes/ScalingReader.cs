@@ -2,7 +2,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>The number of instances that a workload runs: its replicas, over all its definitions, or what an autoscaler allows.</summary>
+/// <summary>Reads a workload's instance count from the replicas of all its definitions, or from its autoscaler.</summary>
 internal sealed class ScalingReader
 {
     private const string PausedReplicas = "autoscaling.keda.sh/paused-replicas";
@@ -21,7 +21,7 @@ internal sealed class ScalingReader
         }
     }
 
-    /// <summary>A gap for each autoscaler whose target is not declared.</summary>
+    /// <summary>Returns a gap for each autoscaler whose target workload is not declared.</summary>
     public IEnumerable<Gap> WithoutTarget(ObjectSet objects) =>
         from pair in _scalers
         where objects.Find(pair.Key.Kind, pair.Key.Namespace, pair.Key.Name) is null
@@ -39,7 +39,7 @@ internal sealed class ScalingReader
             },
         };
 
-    /// <returns>The count and where it stands.</returns>
+    /// <returns>The instance count and the location that declares it.</returns>
     public (Count Instances, Evidence At) InstancesOfWorkload(KubernetesObject workload)
     {
         var declared = Declared(workload);
@@ -50,7 +50,7 @@ internal sealed class ScalingReader
             : declared;
     }
 
-    /// <summary>What an autoscaler keeps the instances of a workload at; null without one.</summary>
+    /// <summary>Returns the CPU target of the workload's autoscaler, or null if it has no autoscaler.</summary>
     public ScalingDeclaration? TargetOf(KubernetesObject workload)
     {
         if (!_scalers.TryGetValue((workload.Kind, workload.Namespace, workload.Name), out var scaler))
@@ -83,7 +83,7 @@ internal sealed class ScalingReader
             return (unknown, first.At);
         }
 
-        // A definition with 0 switches the workload off in that variant; where it runs, the other numbers hold.
+        // A definition with 0 replicas turns the workload off in that variant, so only the other definitions count.
         var running = counts.Select(c => c.Min!.Value).Where(n => n > 0).ToList();
         var (min, max) = running.Count == 0 ? (0, 0) : (running.Min(), running.Max());
         if (min == max)
@@ -91,7 +91,7 @@ internal sealed class ScalingReader
             return (Count.Exactly(min), first.At);
         }
 
-        // Which definition is deployed is not known: that there is one instance only must not be taken for certain.
+        // The deployed definition is unknown, so a minimum of one instance must not be reported as certain.
         return (new Count(min > 1 ? min : null, max, Differing(all)), first.At);
     }
 
@@ -105,23 +105,25 @@ internal sealed class ScalingReader
 
     private static (Count Count, Evidence At) ReplicasOf(KubernetesObject workload)
     {
-        var node =
-            workload.Kind == "Job" ? workload.Spec?["parallelism"]
-            : workload.Kind == "CronJob" ? workload.Spec?.Find("jobTemplate", "spec", "parallelism")
-            : workload.Spec?["replicas"];
+        var node = workload.Kind switch
+        {
+            "Job" => workload.Spec?["parallelism"],
+            "CronJob" => workload.Spec?.Find("jobTemplate", "spec", "parallelism"),
+            _ => workload.Spec?["replicas"],
+        };
         if (workload.Kind is "Pod" || node is null or { IsNull: true })
         {
             return (Count.Exactly(1), workload.ToEvidence());
         }
 
         var field = workload.Kind is "Job" or "CronJob" ? "parallelism" : "replicas";
-        var isNumber = node.Integer is >= 0;
-        return (
-            isNumber
-                ? Count.Exactly(node.Integer!.Value)
-                : EvaluatedScalar.OpenCount(node) ?? Count.Unknown($"'{field}' is not a number"),
-            new Evidence(EvidenceLayer.Manifest, node.At, isNumber ? $"{field}: {node.Integer}" : field)
-        );
+        if (node.Integer is >= 0 and var replicas)
+        {
+            return (Count.Exactly(replicas), new Evidence(EvidenceLayer.Manifest, node.At, $"{field}: {node.Integer}"));
+        }
+
+        var unknownCount = EvaluatedScalar.OpenCount(node) ?? Count.Unknown($"'{field}' is not a number");
+        return (unknownCount, new Evidence(EvidenceLayer.Manifest, node.At, field));
     }
 
     private static (Count Instances, Evidence At) Scaled(KubernetesObject scaler)
@@ -146,7 +148,7 @@ internal sealed class ScalingReader
             return (open with { Max = null }, scaler.ToEvidence());
         }
 
-        // Scaled to nothing it starts again on the first request: one instance is what can be lost.
+        // A workload that is scaled to zero starts again on the first request, so the effective minimum is one instance.
         var min = Math.Max(1, minNode?.Integer ?? 1);
         var max = Math.Max(min, maxNode?.Integer ?? (isKeda ? 100 : min));
         var at = minNode is { Integer: not null }

@@ -1,12 +1,12 @@
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Reads at which CPU usage an autoscaler keeps the instances. Every other metric says nothing about what an instance can take, and of
-/// several metrics the one that asks for most instances decides: the CPU then stays at or below its target.
+/// Reads the CPU target of an autoscaler. Other metrics give no information about the capacity of an instance. With several
+/// metrics, the one that requires the most instances wins, so CPU usage stays at or below its target.
 /// </summary>
 internal static class ScalingTarget
 {
-    /// <summary>What the API server sets where no metric is given: "the default metric will be set to 80% average CPU utilization".</summary>
+    /// <summary>The API server's default: "the default metric will be set to 80% average CPU utilization".</summary>
     private const decimal DefaultUtilisation = 0.8m;
 
     public static ScalingDeclaration TargetOfScaler(KubernetesObject scaler)

@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>The DNS names of a Service beside its short name.</summary>
+/// <summary>Builds the namespace-qualified DNS names of a Kubernetes Service.</summary>
 internal static class ServiceNames
 {
     public static ImmutableArray<string> HostsOfService(string name, string ns) =>

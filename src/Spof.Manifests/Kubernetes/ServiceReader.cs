@@ -2,7 +2,7 @@ using Spof.Manifests.Clustering;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Reads Services: the host names, what answers behind them, and which of them are reachable from outside.</summary>
+/// <summary>Reads Kubernetes Services: their host names, their backends and whether they are exposed externally.</summary>
 internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
 {
     private readonly OperatorPods _operatorPods = new(objects);
@@ -23,18 +23,7 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
         var selector = service.Spec?["selector"]?.Entries ?? [];
         var isExternal = service.Spec?["type"]?.Text == "ExternalName";
         var pod = service.Spec?.Find("selector", "statefulset.kubernetes.io/pod-name")?.Text;
-        var behind =
-            isExternal ? []
-            : pod is not null
-                ?
-                [
-                    .. pods.AllOf(service.Namespace)
-                        .Where(w =>
-                            w.Declaration.SourceKind == "StatefulSet"
-                            && pod.TrimEnd([.. "0123456789"]) == w.Declaration.Name + "-"
-                        ),
-                ]
-            : WithPorts(service, pods.Select(service.Namespace, selector));
+        var behind = isExternal ? [] : FindBackends(service, selector, pod);
         var serves = Access.Both;
         if (behind.IsEmpty && !isExternal)
         {
@@ -47,21 +36,17 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
             (ids, serves) = ([made.ResourceId], made.Serves);
         }
 
-        var external =
-            isExternal ? ExternalName(service)
-            : selector.Count == 0 ? Endpoint(service)
-            : null;
+        var external = isExternal ? ExternalName(service) : null;
+        if (!isExternal && selector.Count == 0)
+        {
+            external = Endpoint(service);
+        }
+
         var takesNoTraffic = selector.Count == 0 && service.Spec?["ports"]?.Items is not { Count: > 0 } && !isExternal;
         if (ids.IsEmpty && external is null && !takesNoTraffic)
         {
             Unknowns.Add(
-                new Unknown(
-                    service.Id,
-                    isExternal ? "the Service has no external name"
-                        : selector.Count > 0 ? "no workload in the scanned files matches the selector of the Service"
-                        : "the Service has no selector and no Endpoints in the scanned files",
-                    service.At
-                )
+                new Unknown(service.Id, DescribeMissingBackend(isExternal, hasSelector: selector.Count > 0), service.At)
             );
         }
 
@@ -93,14 +78,46 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
             }
         );
 
-        // A variant may open what the base keeps inside.
+        // A variant may expose a Service that is internal in the base definition.
         if (service.Variants.Prepend(service).FirstOrDefault(IsOpen) is { } open)
         {
             Expose(open);
         }
     }
 
-    // A pod without a port of the name that the Service asks for gets no traffic from it.
+    private ImmutableArray<WorkloadReading> FindBackends(
+        KubernetesObject service,
+        IReadOnlyList<YamlEntry> selector,
+        string? podName
+    )
+    {
+        if (podName is null)
+        {
+            return WithPorts(service, pods.Select(service.Namespace, selector));
+        }
+
+        return
+        [
+            .. pods.AllOf(service.Namespace)
+                .Where(w =>
+                    w.Declaration.SourceKind == "StatefulSet" && podName.TrimEnd([.. "0123456789"]) == w.Declaration.Name + "-"
+                ),
+        ];
+    }
+
+    private static string DescribeMissingBackend(bool isExternal, bool hasSelector)
+    {
+        if (isExternal)
+        {
+            return "the Service has no external name";
+        }
+
+        return hasSelector
+            ? "no workload in the scanned files matches the selector of the Service"
+            : "the Service has no selector and no Endpoints in the scanned files";
+    }
+
+    // A pod receives no traffic from a Service unless it has one of the Service's named target ports.
     private static ImmutableArray<WorkloadReading> WithPorts(KubernetesObject service, ImmutableArray<WorkloadReading> selected)
     {
         var asked = (service.Spec?["ports"]?.Items ?? []).Select(p => p["targetPort"]).ToList();
@@ -143,11 +160,11 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
     {
         if (selector.Count == 0)
         {
-            // Without labels Patroni writes the leader's address into the Endpoints that carry the scope's name.
+            // For a Service without a selector, Patroni writes the leader's address into the Endpoints named after its scope.
             return ([.. pods.AllOf(service.Namespace).Where(w => LeaderName(w) == service.Name)], Access.Both);
         }
 
-        // Patroni labels its pods with their role while they run; its Services select by it.
+        // Patroni adds the role label to its pods at run time, so the label is in the selector but not in the pod template.
         var found = (
             from role in selector
             from workload in pods.Select(service.Namespace, selector.Where(e => e.Key != role.Key).ToList())
@@ -157,7 +174,7 @@ internal sealed class ServiceReader(ObjectSet objects, PodIndex pods)
         return ([.. found.Select(f => f.Workload)], found is [{ Role: "replica" }, ..] ? Access.Read : Access.Both);
     }
 
-    // Citus groups share one scope and are told apart by their number.
+    // Citus groups share one scope and are distinguished by their group number.
     private static string? LeaderName(WorkloadReading workload) =>
         Variable(workload, "PATRONI_CITUS_GROUP") is { } group ? $"{Scope(workload)}-{group}" : Scope(workload);
 

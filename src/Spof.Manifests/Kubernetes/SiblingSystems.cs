@@ -3,12 +3,12 @@ using Spof.Manifests.Scanning;
 namespace Spof.Manifests.Kubernetes;
 
 /// <summary>
-/// Tells systems apart that lie side by side in one repository (<c>shop/k8s</c> and <c>blog/k8s</c>):
-/// where two sibling folders define the same workload in a subfolder of the same name, each is deployed without the other.
+/// Detects independent systems in one repository, such as <c>shop/k8s</c> and <c>blog/k8s</c>. Two sibling folders are
+/// separate systems if they define the same workload in subfolders of the same name.
 /// </summary>
 internal static class SiblingSystems
 {
-    /// <summary>Gives for a path the folder of its system, relative to the root; the empty folder for one of no such system.</summary>
+    /// <summary>Returns a function that maps a path to its system's root-relative folder, or to "" if it has none.</summary>
     public static Func<string, string> Among(IEnumerable<ManifestFile> files)
     {
         var folders = Folders(files);
@@ -44,7 +44,7 @@ internal static class SiblingSystems
         return folders;
     }
 
-    /// <summary>The two folders in which paths differ, when they are such siblings.</summary>
+    /// <summary>Returns the two sibling folders if the directories of the paths differ in only one parent folder.</summary>
     private static (string One, string Other)? Siblings(string a, string b)
     {
         var (inA, inB) = (a.Split('/')[..^1], b.Split('/')[..^1]);

@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>Node labels that stand for a failure domain.</summary>
+/// <summary>Maps well-known node labels to the failure domains that they identify.</summary>
 internal static class Topology
 {
     public static DomainKind? KindOf(string? key) =>

@@ -2,11 +2,11 @@ using System.Globalization;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>How a new version replaces the old instances.</summary>
+/// <summary>Reads the strategy by which a new version of a workload replaces the old instances.</summary>
 internal static class UpdateStyleReader
 {
     /// <param name="workload">The workload.</param>
-    /// <param name="instances">Instances that run.</param>
+    /// <param name="instances">The number of running instances.</param>
     public static UpdateStyle StyleOfWorkload(KubernetesObject workload, Count instances)
     {
         var spec = workload.Spec;
@@ -32,21 +32,21 @@ internal static class UpdateStyleReader
         };
     }
 
-    /// <summary>Where the way is chosen; null for the default.</summary>
-    public static Evidence? At(KubernetesObject workload) =>
-        (
-            workload.Spec?.Find("strategy", "rollingUpdate", "maxUnavailable")
+    /// <summary>Returns the setting that selects the update strategy, or null if the workload uses the default.</summary>
+    public static Evidence? At(KubernetesObject workload)
+    {
+        var setting = workload.Spec?.Find("strategy", "rollingUpdate", "maxUnavailable")
             ?? workload.Spec?.Find("strategy", "type")
             ?? workload.Spec?.Find("updateStrategy", "rollingUpdate", "maxUnavailable")
-            ?? workload.Spec?.Find("updateStrategy", "type")
-        )
-            is { Text: { } text } chosen
-            ? new Evidence(
-                EvidenceLayer.Manifest,
-                chosen.At,
-                $"{(chosen.Text is "Recreate" or "RollingUpdate" or "OnDelete" ? "type" : "maxUnavailable")}: {text}"
-            )
-            : null;
+            ?? workload.Spec?.Find("updateStrategy", "type");
+        if (setting is not { Text: { } text })
+        {
+            return null;
+        }
+
+        var field = text is "Recreate" or "RollingUpdate" or "OnDelete" ? "type" : "maxUnavailable";
+        return new Evidence(EvidenceLayer.Manifest, setting.At, $"{field}: {text}");
+    }
 
     private static string? Strategy(this YamlNode? spec, string field) => spec?[field]?["type"]?.Text;
 

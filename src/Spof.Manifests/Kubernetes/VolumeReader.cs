@@ -13,8 +13,8 @@ internal sealed class VolumeReader(ObjectSet objects)
         "openebs.io/local",
     };
 
-    /// <param name="ns">Namespace of the pod.</param>
-    /// <param name="podSpec">Specification of the pod.</param>
+    /// <param name="ns">The namespace of the pod.</param>
+    /// <param name="podSpec">The <c>spec</c> of the pod.</param>
     /// <param name="claimTemplates"><c>volumeClaimTemplates</c> of a StatefulSet, or null.</param>
     public IReadOnlyList<VolumeDeclaration> Read(string ns, YamlNode podSpec, YamlNode? claimTemplates)
     {
@@ -24,7 +24,7 @@ internal sealed class VolumeReader(ObjectSet objects)
             .ToLookup(m => m["name"]?.Text);
         var taken = new HashSet<string>(StringComparer.Ordinal);
 
-        // A claim template takes the place of a volume with its name.
+        // A claim template overrides a volume of the same name.
         foreach (var template in claimTemplates?.Items ?? [])
         {
             if (template.Find("metadata", "name") is not { Text: { } name } at)
@@ -62,8 +62,8 @@ internal sealed class VolumeReader(ObjectSet objects)
     }
 
     /// <summary>
-    /// The claim that all instances share and that one host alone can attach (ReadWriteOnce), so that all of them run there; null when
-    /// there is none.
+    /// Returns a shared ReadWriteOnce claim, which forces all instances onto the one host that attaches it, or null if there
+    /// is none.
     /// </summary>
     public Evidence? OneHost(string ns, YamlNode podSpec)
     {
@@ -84,8 +84,8 @@ internal sealed class VolumeReader(ObjectSet objects)
     }
 
     /// <summary>
-    /// What becomes of a pod whose node is lost. A bare pod and one of a DaemonSet belong to their node, and so does a claim that lies on a
-    /// host. One of a StatefulSet is not replaced while its node may still run it.
+    /// Determines how a pod is rescheduled when its node fails. Bare pods, DaemonSet pods and pods with a host-local claim are
+    /// not rescheduled. A StatefulSet pod is not replaced while its node may still be running it.
     /// </summary>
     public Relocation RelocationOf(KubernetesObject source, YamlNode podSpec)
     {
@@ -97,11 +97,17 @@ internal sealed class VolumeReader(ObjectSet objects)
             .Select(name => objects.Find("PersistentVolumeClaim", source.Namespace, name))
             .Select(claim => (claim?.Spec, Claim: claim));
         (YamlNode? Spec, KubernetesObject? Claim)[] all = [.. templates, .. claims];
-        return source.Kind is "Pod" or "DaemonSet" || all.Any(c => KindOfClaim(c.Spec, c.Claim) == VolumeKind.Host)
-                ? Relocation.None
-            : source.Kind == "StatefulSet" ? Relocation.OnceHostIsGone
-            : all.Any(c => !IsForManyHosts(c.Spec)) ? Relocation.WithVolume
-            : Relocation.Elsewhere;
+        if (source.Kind is "Pod" or "DaemonSet" || all.Any(c => KindOfClaim(c.Spec, c.Claim) == VolumeKind.Host))
+        {
+            return Relocation.None;
+        }
+
+        if (source.Kind == "StatefulSet")
+        {
+            return Relocation.OnceHostIsGone;
+        }
+
+        return all.Any(c => !IsForManyHosts(c.Spec)) ? Relocation.WithVolume : Relocation.Elsewhere;
     }
 
     private static bool IsForManyHosts(YamlNode? claim) =>
@@ -132,7 +138,7 @@ internal sealed class VolumeReader(ObjectSet objects)
         VolumeDeclaration Declared(VolumeKind kind) => new(name, kind, Shown(source.KeyAt, $"{source.Key} volume {name}"));
     }
 
-    // A claim is bound to the volume it names, or to one of its class; only when all of those lie on a host does the claim.
+    // A claim binds to the volume it names or to a volume of its class. It is host-local only if all candidates are.
     private VolumeKind KindOfClaim(YamlNode? spec, KubernetesObject? claim)
     {
         var storageClass = spec?["storageClassName"]?.Text;

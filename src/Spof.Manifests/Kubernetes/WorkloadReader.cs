@@ -3,21 +3,21 @@ using Spof.Manifests.Proxies;
 
 namespace Spof.Manifests.Kubernetes;
 
-/// <summary>A workload with what routing and proxies need to know of it.</summary>
-/// <param name="Declaration">What goes into the model; replication is settled when all workloads are known.</param>
-/// <param name="Labels">Labels of its pods.</param>
-/// <param name="Containers">Its containers.</param>
+/// <summary>Represents a workload and the pod details that are needed to resolve routes and proxies.</summary>
+/// <param name="Declaration">The workload in the model. Replication is determined after all workloads are read.</param>
+/// <param name="Labels">The labels of its pods.</param>
+/// <param name="Containers">The containers of its pods.</param>
 internal sealed record WorkloadReading(
     WorkloadDeclaration Declaration,
     YamlNode? Labels,
     IReadOnlyList<ContainerReading> Containers
 )
 {
-    /// <summary>Selectors of the pods that its own may not share a host with.</summary>
+    /// <summary>Gets the selectors of the pods that must not share a host with this workload's pods.</summary>
     public IReadOnlyList<YamlNode> Avoids { get; init; } = [];
 }
 
-/// <summary>Reads everything that has a pod template.</summary>
+/// <summary>Reads all Kubernetes objects that run pods.</summary>
 internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues configuration, Scanning.ManifestReading reading)
 {
     private static readonly string[] Kinds =
@@ -39,7 +39,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
     private readonly DisruptionBudgets _budgets = new(objects);
     private readonly ScalingReader _scaling = new(objects);
 
-    /// <returns>Workloads that run, and a gap for each that does not or cannot be read.</returns>
+    /// <returns>The running workloads, and a gap for each workload that is stopped or cannot be read.</returns>
     public (IReadOnlyList<WorkloadReading> Workloads, IReadOnlyList<Gap> Gaps) Read()
     {
         var workloads = new List<WorkloadReading>();
@@ -66,7 +66,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         return (DisruptionBudgets.WithSharedBudgets(workloads), gaps);
     }
 
-    // Secrets are kept elsewhere for good reason; what a proxy lacks is told with its routes.
+    // Secrets are normally kept outside the repository. A missing proxy configuration is reported with the proxy's routes.
     private static IEnumerable<Gap> MissingConfiguration(WorkloadReading workload) =>
         from container in workload.Containers
         from mount in container.Missing
@@ -109,7 +109,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             placement = placement with { Spread = placement.Spread.Add(oneOnEach) };
         }
 
-        // Instances that must also keep apart do not all start; how many run then is another matter.
+        // With both a single-host volume and hard anti-affinity, not all instances can start. That case is not modeled here.
         if (instances.Max is null or > 1 && !placement.Spread.Any(s => s is { Kind: DomainKind.Host, IsHard: true }))
         {
             placement = placement with { OneHost = placement.OneHost ?? _volumes.OneHost(source.Namespace, podSpec!) };
@@ -183,7 +183,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
         };
     }
 
-    /// <summary>Only a bare pod and a job may ask for anything but Always.</summary>
+    /// <summary>Reads <c>restartPolicy</c>. Only bare pods and jobs can specify a value other than Always.</summary>
     private static SelfRepair RepairOf(YamlNode podSpec) =>
         podSpec["restartPolicy"]?.Text switch
         {
@@ -192,7 +192,7 @@ internal sealed class WorkloadReader(ObjectSet objects, ConfigurationValues conf
             _ => SelfRepair.OnExitOrUnhealthy,
         };
 
-    /// <summary>The Deployment whose pods a Rollout runs in its place.</summary>
+    /// <summary>Returns the Deployment that an Argo Rollout replaces through <c>workloadRef</c>, or null.</summary>
     private KubernetesObject? ReferenceOf(KubernetesObject rollout) =>
         rollout.Spec?["workloadRef"] is { } reference && reference["name"]?.Text is { } name
             ? objects.Find(reference["kind"]?.Text ?? "Deployment", rollout.Namespace, name)

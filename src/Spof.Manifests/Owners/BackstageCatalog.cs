@@ -1,11 +1,11 @@
 namespace Spof.Manifests.Owners;
 
-/// <summary>Reads the files <c>catalog-info.yaml</c> of Backstage (<c>backstage.io/v1alpha1</c>).</summary>
+/// <summary>Reads Backstage <c>catalog-info.yaml</c> files (<c>backstage.io/v1alpha1</c>).</summary>
 public static class BackstageCatalog
 {
     public static bool IsFile(string path) => Path.GetFileName(path) is "catalog-info.yaml" or "catalog-info.yml";
 
-    /// <returns>Its entities, and a gap for what is broken.</returns>
+    /// <returns>The entities in the file, and a gap for each YAML error.</returns>
     public static (IReadOnlyList<CatalogEntity> Entities, IReadOnlyList<Gap> Gaps) Read(string path, string text)
     {
         var file = YamlReader.Read(path, text);
@@ -31,11 +31,13 @@ public static class BackstageCatalog
     private static IEnumerable<string> References(YamlNode? list, string kind, string space) =>
         (list?.Items ?? []).Select(item => item.Text).OfType<string>().Select(text => Reference(text, kind, space));
 
-    /// <summary>Of <c>[kind:][namespace/]name</c>, what is left out is that of its place.</summary>
+    /// <summary>Normalizes <c>[kind:][namespace/]name</c>, using the defaults for omitted parts.</summary>
     private static string Reference(string text, string kind, string space)
     {
         var parts = text.Split(':', 2);
         var name = parts[^1].Contains('/') ? parts[^1] : $"{space}/{parts[^1]}";
-        return $"{(parts.Length == 2 ? parts[0] : kind)}:{(name.StartsWith("default/", StringComparison.OrdinalIgnoreCase) ? name["default/".Length..] : name)}".ToLowerInvariant();
+        var entityKind = parts.Length == 2 ? parts[0] : kind;
+        var shortName = name.StartsWith("default/", StringComparison.OrdinalIgnoreCase) ? name["default/".Length..] : name;
+        return $"{entityKind}:{shortName}".ToLowerInvariant();
     }
 }

@@ -2,18 +2,18 @@ using Spof.Files;
 
 namespace Spof.Manifests.Owners;
 
-/// <summary>A CODEOWNERS file, as GitHub and GitLab read it: the last pattern that fits a path names its owners.</summary>
+/// <summary>Represents a GitHub or GitLab CODEOWNERS file. The last pattern that matches a path determines its owners.</summary>
 public sealed class CodeOwners
 {
     private readonly List<(string Word, Lazy<PathPatterns> Patterns, string? Owners)> _rules = [];
 
-    /// <param name="text">What stands in the file.</param>
+    /// <param name="text">The content of the file.</param>
     public CodeOwners(string text)
     {
         string? ofSection = null;
         foreach (var line in text.Split('\n').Select(line => line.Trim()).Where(line => line is not ("" or ['#', ..])))
         {
-            // A section of GitLab may name the owners of the patterns in it that name none.
+            // A GitLab section can specify default owners for its patterns.
             var isSection = line is ['[', ..] or ['^', '[', ..];
             var words = (isSection ? "[] " + line[(line.LastIndexOf(']') + 1)..] : line)
                 .Replace("\\ ", "\0", StringComparison.Ordinal)
@@ -43,22 +43,29 @@ public sealed class CodeOwners
         }
     }
 
-    /// <summary>Where it is looked for, from the root; the first that is there counts.</summary>
+    /// <summary>Gets the root-relative paths at which the file is searched. The first one that exists is used.</summary>
     public static IReadOnlyList<string> Places { get; } =
     [".github/CODEOWNERS", "CODEOWNERS", "docs/CODEOWNERS", ".gitlab/CODEOWNERS"];
 
-    /// <summary>The owners of a path from the root, with blanks between them; null for nobody.</summary>
+    /// <summary>Returns the space-separated owners of a root-relative path, or null if it has none.</summary>
     public string? OwnersOf(string path) =>
         _rules
             .FindLast(rule => path.Contains(rule.Word, StringComparison.Ordinal) && rule.Patterns.Value.Match("/" + path))
             .Owners;
 
-    /// <summary>One with a slash before its end begins at the root. A name stands for a file, or for a folder with all below it; <c>folder/*</c> for no deeper file.</summary>
+    /// <summary>Converts a CODEOWNERS pattern to glob patterns.</summary>
+    /// <remarks>
+    /// A pattern with a slash before its end is relative to the root. A name matches a file, or a folder and everything below it.
+    /// <c>folder/*</c> matches only direct children.
+    /// </remarks>
     private static ImmutableArray<string> PatternsOf(string pattern)
     {
         var start = (pattern.TrimEnd('/').Contains('/') ? "/" : "/**/") + pattern.Trim('/');
-        return pattern.EndsWith('/') ? [start + "/*/"]
-            : pattern.EndsWith("/*", StringComparison.Ordinal) ? [start]
-            : [start + "/"];
+        if (pattern.EndsWith('/'))
+        {
+            return [start + "/*/"];
+        }
+
+        return pattern.EndsWith("/*", StringComparison.Ordinal) ? [start] : [start + "/"];
     }
 }

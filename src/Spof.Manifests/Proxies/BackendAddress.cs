@@ -4,11 +4,11 @@ using Spof.Text;
 namespace Spof.Manifests.Proxies;
 
 /// <summary>
-/// Reads the forms in which proxies write an address: <c>host</c>, <c>host:port</c>, <c>[ipv6]:port</c>, <c>scheme://host:port/path</c>.
+/// Parses proxy addresses: <c>host</c>, <c>host:port</c>, <c>[ipv6]:port</c> and <c>scheme://host:port/path</c>.
 /// </summary>
 internal static class BackendAddress
 {
-    /// <summary>The address, or null when the text is none: a socket file, a variable that is not known, an empty text.</summary>
+    /// <summary>Parses a backend address. Returns null for a socket file, an unresolved variable or an empty string.</summary>
     public static EndpointAddress? Parse(string text)
     {
         var rest = text.AsSpan().Trim();
@@ -31,12 +31,15 @@ internal static class BackendAddress
         var authority = slash < 0 ? rest : rest[..slash];
         var (host, port) = Split(authority);
         var name = host.ToString().TrimEnd('.').ToLowerInvariant();
-        return name.Length == 0 || name.AsSpan().IndexOfAny("${}<>* ") >= 0
-            ? null
-            : new EndpointAddress(name, port, scheme, path is null || path.Contains('$') ? null : Redaction.Path(path));
+        if (name.Length == 0 || name.AsSpan().IndexOfAny("${}<>* ") >= 0)
+        {
+            return null;
+        }
+
+        return new EndpointAddress(name, port, scheme, path is null || path.Contains('$') ? null : Redaction.Path(path));
     }
 
-    /// <summary>The port of a listen address: <c>80</c>, <c>*:80</c>, <c>[::]:80</c>; null when it has none.</summary>
+    /// <summary>Returns the port of a listen address such as <c>80</c>, <c>*:80</c> or <c>[::]:80</c>, or null.</summary>
     public static int? ListenPort(string text)
     {
         var colon = text.LastIndexOf(':');

@@ -1,33 +1,50 @@
 namespace Spof.Manifests.Proxies;
 
 /// <summary>
-/// What several backends behind a proxy are worth. Measured with one of two refusing, frozen, and answering 503: nginx 1.31.1, HAProxy 2.6.12 and 3.4.0,
-/// YARP 2.3.0, Caddy 2.11.2, Traefik 3.7.1, Apache httpd 2.4.72, Varnish 7.1.1, PgBouncer 1.18.0.
+/// Creates the weaknesses that describe how a proxy fails over between backends. Measured with one of two backends refusing
+/// connections, hanging or returning 503: nginx 1.31.1, HAProxy 2.6.12 and 3.4.0, YARP 2.3.0, Caddy 2.11.2, Traefik 3.7.1,
+/// Apache httpd 2.4.72, Varnish 7.1.1 and PgBouncer 1.18.0.
 /// </summary>
 internal static class BackendFailover
 {
-    /// <summary>Seconds after which most clients have left. One that leaves is not counted as a failure, so a longer time limit notices nothing.</summary>
+    /// <summary>
+    /// The number of seconds after which most clients disconnect. A disconnect does not count as a backend failure, so a longer
+    /// proxy timeout never detects a hung backend.
+    /// </summary>
     public const double Patience = 30;
 
-    /// <summary>A change that has the backends asked for their health.</summary>
+    /// <summary>Creates a fix that enables health checks of the backends.</summary>
     public static Remedy HealthCheck(string change) =>
         new(change, "Use a health check endpoint that does not depend on anything that all backends share.");
 
-    /// <summary>A backend that is gone keeps its share of the requests.</summary>
+    /// <summary>Creates the weakness of a proxy that keeps sending requests to a failed backend.</summary>
     public static Weakness None(string proxy, Remedy fix) =>
         new(WeaknessKind.NoFailover, $"{proxy} keeps sending requests to a failed backend and does not fail over.", fix);
 
-    /// <summary>A backend that refuses is passed over; null where all other failures are, too.</summary>
-    /// <param name="proxy">Name of the product.</param>
-    /// <param name="noticesFrozen">True where one that accepts and never answers is passed over.</param>
-    /// <param name="noticesErrors">True where one that answers 503 is.</param>
-    /// <param name="fix">What to do.</param>
-    public static Weakness? Partial(string proxy, bool noticesFrozen, bool noticesErrors, Remedy fix) =>
-        noticesFrozen && noticesErrors
-            ? null
-            : new(
-                WeaknessKind.PartialFailover,
-                $"{proxy} skips a backend that refuses connections, but not one that {(noticesFrozen ? "returns errors" : noticesErrors ? "hangs" : "hangs or returns errors")}.",
-                fix
-            );
+    /// <summary>Creates the weakness of a proxy that skips backends that refuse connections but misses other failures.</summary>
+    /// <param name="proxy">The name of the proxy product.</param>
+    /// <param name="noticesFrozen">Whether it skips a backend that accepts connections but never responds.</param>
+    /// <param name="noticesErrors">Whether it skips a backend that returns 503.</param>
+    /// <param name="fix">The recommended fix.</param>
+    /// <returns>The weakness, or null if the proxy detects all failures.</returns>
+    public static Weakness? Partial(string proxy, bool noticesFrozen, bool noticesErrors, Remedy fix)
+    {
+        var undetectedFailure = (noticesFrozen, noticesErrors) switch
+        {
+            (true, true) => null,
+            (true, false) => "returns errors",
+            (false, true) => "hangs",
+            (false, false) => "hangs or returns errors",
+        };
+        if (undetectedFailure is null)
+        {
+            return null;
+        }
+
+        return new(
+            WeaknessKind.PartialFailover,
+            $"{proxy} skips a backend that refuses connections, but not one that {undetectedFailure}.",
+            fix
+        );
+    }
 }

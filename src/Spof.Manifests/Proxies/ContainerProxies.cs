@@ -4,19 +4,19 @@ using Spof.Manifests.Proxies.Traefik;
 
 namespace Spof.Manifests.Proxies;
 
-/// <summary>Hands the configuration files that a container sees to the parser of the proxy that they belong to.</summary>
-/// <param name="parsers">The parsers.</param>
-/// <param name="onRead">Told of each file that a proxy reads, with the format.</param>
+/// <summary>Passes each configuration file in a container to the parser of the matching proxy.</summary>
+/// <param name="parsers">The available parsers.</param>
+/// <param name="onRead">A callback that receives the path and format of each file that a proxy reads.</param>
 internal sealed class ContainerProxies(IEnumerable<IProxyConfigParser> parsers, Action<string, string> onRead)
 {
-    /// <summary>Proxies whose image routes nothing without a configuration of its own.</summary>
+    /// <summary>The proxies whose images route nothing without a custom configuration.</summary>
     private static readonly string[] Proxies = ["haproxy", "envoy", "traefik", "caddy", "varnish", "nginx-proxy"];
 
-    /// <summary>The proxy that the container runs and that needs a configuration; null for everything else.</summary>
+    /// <summary>Returns the name of the container's proxy if it requires a configuration; otherwise, null.</summary>
     public static string? ProxyIn(ContainerView container) =>
         Array.Find(Proxies, p => container.ImageName.Contains(p, StringComparison.OrdinalIgnoreCase) || container.Starts(p));
 
-    /// <summary>What each proxy in the container forwards; empty where it has no configuration of one.</summary>
+    /// <summary>Returns the routes of each proxy configuration in the container.</summary>
     public IEnumerable<ProxyRoutes> Read(ContainerView container, IEnumerable<ContainerView> neighbours)
     {
         if (ProxyIn(container) == "traefik" && TraefikRoutes.Read(container, neighbours, onRead) is { } routers)
@@ -34,7 +34,8 @@ internal sealed class ContainerProxies(IEnumerable<IProxyConfigParser> parsers, 
         }
     }
 
-    /// <summary>The image of nginx renders its templates when it starts, and many entry point scripts do the same beside the template.</summary>
+    /// <summary>Adds the file that each <c>.template</c> file produces when the container starts.</summary>
+    /// <remarks>The nginx image renders templates into <c>conf.d</c>; many entry point scripts render them in place.</remarks>
     private static List<IncludedConfig> WithRendered(IReadOnlyList<IncludedConfig> files)
     {
         const string Ending = ".template";
@@ -76,7 +77,7 @@ internal sealed class ContainerProxies(IEnumerable<IProxyConfigParser> parsers, 
         );
     }
 
-    /// <summary>Files that a path or pattern of an include directive means; a relative one is taken from a folder.</summary>
+    /// <summary>Returns the files that match an include path or pattern. A relative one is resolved against the folder.</summary>
     private static IReadOnlyList<IncludedConfig> Included(IReadOnlyList<IncludedConfig> files, string pattern, string folder)
     {
         var path = ImagePath.Combine(folder, pattern);

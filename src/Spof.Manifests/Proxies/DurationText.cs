@@ -2,12 +2,12 @@ using System.Globalization;
 
 namespace Spof.Manifests.Proxies;
 
-/// <summary>Reads the durations of proxies and of the Gateway API: <c>30</c>, <c>500ms</c>, <c>1.5s</c>, <c>1m30s</c>.</summary>
+/// <summary>Parses proxy and Gateway API durations, such as <c>30</c>, <c>500ms</c>, <c>1.5s</c> and <c>1m30s</c>.</summary>
 internal static class DurationText
 {
-    /// <summary>Seconds, or null when the text is no duration.</summary>
-    /// <param name="text">As written.</param>
-    /// <param name="unit">Seconds that a number without a unit counts: 1 for nginx, 0.001 for HAProxy.</param>
+    /// <summary>Returns the duration in seconds, or null if the text is not a duration.</summary>
+    /// <param name="text">The text to parse.</param>
+    /// <param name="unit">The unit, in seconds, of a number without a suffix: 1 for nginx and 0.001 for HAProxy.</param>
     public static double? Seconds(string? text, double unit = 1)
     {
         var rest = (text ?? "").AsSpan().Trim();

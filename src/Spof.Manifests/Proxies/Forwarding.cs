@@ -1,13 +1,13 @@
 namespace Spof.Manifests.Proxies;
 
-/// <summary>How a proxy calls what answers behind a route, in the words that the clients of code have.</summary>
+/// <summary>Describes a proxy's timeouts and retries with the same model that is used for clients in code.</summary>
 internal static class Forwarding
 {
-    /// <param name="seconds">Time that the proxy waits for one answer; infinite when it has no limit, null when that is not known.</param>
-    /// <param name="attempts">How often it may send one request; null when that is not known.</param>
-    /// <param name="defaultLimit">The default that gives the time where the configuration states none.</param>
-    /// <param name="evidence">Where this is stated.</param>
-    /// <param name="totalSeconds">Time for all attempts together, where the proxy limits it.</param>
+    /// <param name="seconds">The timeout of one attempt; infinity if there is none, or null if it is unknown.</param>
+    /// <param name="attempts">The maximum number of attempts for a request, or null if it is unknown.</param>
+    /// <param name="defaultLimit">The name of the default timeout that applies if the configuration specifies none.</param>
+    /// <param name="evidence">The settings that specify these values.</param>
+    /// <param name="totalSeconds">The timeout of all attempts together, if the proxy has one.</param>
     public static Resilience ResilienceOfProxy(
         double? seconds,
         int? attempts,
@@ -18,18 +18,23 @@ internal static class Forwarding
     {
         var repeated = attempts * seconds;
         var total = totalSeconds is { } limit && repeated is { } all ? Math.Min(limit, all) : totalSeconds ?? repeated;
+        bool? hasRetry = attempts is null ? null : attempts > 1;
+        var retries = attempts > 1 ? attempts - 1 : null;
+        bool? hasTimeout = seconds is null ? null : double.IsFinite(seconds.Value);
         return new Resilience
         {
-            HasRetry = attempts is null ? null : attempts > 1,
-            Retries = attempts > 1 ? attempts - 1 : null,
-            HasTimeout = seconds is null ? null : double.IsFinite(seconds.Value),
-            TimeoutSeconds = seconds is { } one && double.IsFinite(one) ? one : null,
-            TotalSeconds = total is { } known && double.IsFinite(known) ? known : null,
-            IsUnlimited = total is { } none && double.IsInfinity(none),
+            HasRetry = hasRetry,
+            Retries = retries,
+            HasTimeout = hasTimeout,
+            TimeoutSeconds = GetFiniteOrNull(seconds),
+            TotalSeconds = GetFiniteOrNull(total),
+            IsUnlimited = total is { } totalValue && double.IsInfinity(totalValue),
             DefaultLimit = seconds is null ? null : defaultLimit,
             Evidence = [.. evidence.Distinct()],
         };
     }
 
     public static Evidence At(SourcePosition at, string text) => new(EvidenceLayer.Manifest, at, text);
+
+    private static double? GetFiniteOrNull(double? seconds) => seconds is { } value && double.IsFinite(value) ? value : null;
 }

@@ -8,46 +8,47 @@ namespace Spof.Manifests.Proxies;
 /// </summary>
 internal interface IProxyConfigParser
 {
-    /// <summary>Name of the format for the list of inputs, such as "nginx".</summary>
+    /// <summary>Gets the name of the format, such as "nginx", as shown in the list of inputs.</summary>
     string Format { get; }
 
-    /// <summary>True when the file name and the text are those of this proxy's configuration.</summary>
+    /// <summary>Returns whether the file name and text indicate a configuration of this proxy.</summary>
     bool Claims(string fileName, string text);
 
-    /// <summary>What is to be parsed of the files of a container that are this proxy's: each by itself, unless the proxy reads them as one.</summary>
+    /// <summary>Returns the configurations to parse: one per file, unless the proxy combines its files.</summary>
     IReadOnlyList<IncludedConfig> Configurations(IReadOnlyList<IncludedConfig> claimed) => claimed;
 
-    /// <summary>Reads the routes; what cannot be read becomes a gap. Never throws on bad input.</summary>
+    /// <summary>Parses the routes. Invalid input is reported as a gap and never causes an exception.</summary>
     ProxyRoutes Parse(ProxyConfigSource source);
 }
 
-/// <param name="FileName">Name of the file as the proxy sees it, such as <c>nginx.conf</c> or <c>haproxy.cfg</c>.</param>
-/// <param name="Text">Its content.</param>
-/// <param name="Origin">Position of its first line in the scanned tree (inside a ConfigMap: the first line of the value).</param>
-/// <param name="Scope">Namespace or Compose project in which short host names are looked up.</param>
-/// <param name="WorkloadId">Workload that runs the proxy; route ids are this and <c>#</c> and the location.</param>
+/// <summary>Represents a proxy configuration file and the container that uses it.</summary>
+/// <param name="FileName">The name of the file inside the container, such as <c>nginx.conf</c> or <c>haproxy.cfg</c>.</param>
+/// <param name="Text">The content of the file.</param>
+/// <param name="Origin">The position of the first line in the scanned files. In a ConfigMap, the first line of the value.</param>
+/// <param name="Scope">The namespace or Compose project in which short host names are resolved.</param>
+/// <param name="WorkloadId">The workload that runs the proxy. Route IDs have the form <c>workloadId#location</c>.</param>
 internal sealed record ProxyConfigSource(string FileName, string Text, SourcePosition Origin, string Scope, string WorkloadId)
 {
-    /// <summary>Environment of the proxy's container, for templates that take addresses from it.</summary>
+    /// <summary>Gets a function that looks up an environment variable of the proxy's container.</summary>
     public required Func<string, Variable?> Environment { get; init; }
 
-    /// <summary>Files that an include path, or pattern, of this file means inside the container.</summary>
+    /// <summary>Gets a function that returns the container files that match an include path or pattern.</summary>
     public Func<string, IReadOnlyList<IncludedConfig>> Include { get; init; } = _ => [];
 }
 
-/// <summary>A file that another one includes.</summary>
-/// <param name="FileName">Path inside the container.</param>
-/// <param name="Text">Its content.</param>
-/// <param name="Origin">Position of its first line in the scanned tree.</param>
+/// <summary>Represents a configuration file in a container, which other files can include.</summary>
+/// <param name="FileName">The path inside the container.</param>
+/// <param name="Text">The content of the file.</param>
+/// <param name="Origin">The position of the first line in the scanned files.</param>
 internal sealed record IncludedConfig(string FileName, string Text, SourcePosition Origin);
 
 internal sealed record ProxyRoutes(ImmutableArray<RouteDeclaration> Routes, ImmutableArray<Gap> Gaps)
 {
     public static ProxyRoutes None { get; } = new([], []);
 
-    /// <summary>Routes whose backends are not known, with the reason.</summary>
+    /// <summary>Gets the routes whose backends are unknown, each with the reason.</summary>
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 
-    /// <summary>Ports on which the proxy also answers by itself (static files, fixed replies).</summary>
+    /// <summary>Gets the ports on which the proxy also serves content itself, such as static files or fixed responses.</summary>
     public ImmutableArray<int> OwnPorts { get; init; } = [];
 }

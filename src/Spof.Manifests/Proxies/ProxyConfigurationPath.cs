@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Proxies;
 
-/// <summary>The places in a container where the images of the known proxies look for their routes.</summary>
+/// <summary>Recognizes the container paths from which known proxy images load their configuration.</summary>
 internal static class ProxyConfigurationPath
 {
     private static readonly string[] Folders =
@@ -18,7 +18,7 @@ internal static class ProxyConfigurationPath
         "/etc/pgbouncer",
     ];
 
-    /// <summary>Folders below them whose files are all read; beside these lie certificates, password files and tables.</summary>
+    /// <summary>The subfolders whose files are all configuration. Others hold certificates, password files and tables.</summary>
     private static readonly string[] Parts =
     [
         "conf.d",
@@ -45,14 +45,14 @@ internal static class ProxyConfigurationPath
         "Caddyfile",
     ];
 
-    /// <summary>True for a folder that the images of the proxies hold, so that a file copied there by its bare name lies in it.</summary>
+    /// <summary>Returns whether a path is a folder in the proxy images, so that a file copied to it is placed inside.</summary>
     public static bool IsFolder(string path)
     {
         var place = path.TrimEnd('/');
         return Array.Exists(Folders, f => place == f || Array.Exists(Parts, p => place == $"{f}/{p}"));
     }
 
-    /// <summary>True when what is mounted or copied there decides about routes: a configuration file, or a folder of them.</summary>
+    /// <summary>Returns whether a mount or copy target is a proxy configuration file or a folder of such files.</summary>
     public static bool IsAt(string path)
     {
         var place = path.TrimEnd('/');

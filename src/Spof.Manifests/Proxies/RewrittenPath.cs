@@ -1,11 +1,18 @@
 namespace Spof.Manifests.Proxies;
 
-/// <summary>Paths that a proxy puts in place of the one it was asked for.</summary>
+/// <summary>Analyzes the paths to which a proxy rewrites requests.</summary>
 internal static class RewrittenPath
 {
-    /// <summary>What stands before the part that is taken over from the request, as in <c>/v2/$1</c> and <c>/v2/{**rest}</c>; null where there is no path.</summary>
-    public static string? Start(string? path) =>
-        path is not ['/', ..] ? null
-        : path.AsSpan().IndexOfAny('$', '{') is >= 0 and var end ? path[..end]
-        : path;
+    /// <summary>
+    /// Returns the constant prefix of a path such as <c>/v2/$1</c> or <c>/v2/{**rest}</c>, or null for no path.
+    /// </summary>
+    public static string? Start(string? path)
+    {
+        if (path is not ['/', ..])
+        {
+            return null;
+        }
+
+        return path.AsSpan().IndexOfAny('$', '{') is >= 0 and var end ? path[..end] : path;
+    }
 }

@@ -3,7 +3,7 @@ using Spof.Text;
 
 namespace Spof.Manifests.Proxies;
 
-/// <summary>Gathers what a configuration says and gives every route an id of its own.</summary>
+/// <summary>Collects the routes and gaps of a proxy configuration and assigns each route a unique ID.</summary>
 internal sealed class RouteCollector(ProxyConfigSource source)
 {
     private readonly List<Draft> _drafts = [];
@@ -22,17 +22,17 @@ internal sealed class RouteCollector(ProxyConfigSource source)
         }
     }
 
-    /// <param name="port">Port it listens on, when it is just one.</param>
-    /// <param name="host">Host name it is for, when it is for one.</param>
-    /// <param name="path">Path it is for; null for a whole listener.</param>
-    /// <param name="backends">What answers.</param>
-    /// <param name="unknownReason">Why backends, or some of them, are not known; null when they are.</param>
-    /// <param name="at">Where it stands.</param>
-    /// <param name="shortText">The text of its evidence.</param>
-    /// <param name="client">How the proxy calls what answers; null when that is not known.</param>
-    /// <param name="sentPath">What it sends in place of the beginning of the path; null where it changes nothing.</param>
-    /// <param name="isSplit">True when each backend answers some of the requests and none takes over for another.</param>
-    /// <param name="weakness">What keeps one backend from taking over for another, if there are several.</param>
+    /// <param name="port">The listening port, if there is exactly one.</param>
+    /// <param name="host">The host name that the route matches, if there is exactly one.</param>
+    /// <param name="path">The path that the route matches, or null for a whole listener.</param>
+    /// <param name="backends">The backends that serve the route.</param>
+    /// <param name="unknownReason">The reason why some or all backends are unknown, or null.</param>
+    /// <param name="at">The location of the route.</param>
+    /// <param name="shortText">The text of the route's evidence.</param>
+    /// <param name="client">The proxy's timeouts and retries, or null if they are unknown.</param>
+    /// <param name="sentPath">The replacement for the matched path prefix, or null if the path is unchanged.</param>
+    /// <param name="isSplit">Whether each backend serves a share of the requests, without failover.</param>
+    /// <param name="weakness">The failover weakness of a route with several backends, or null.</param>
     public void AddRoute(
         int? port,
         string? host,
@@ -47,7 +47,7 @@ internal sealed class RouteCollector(ProxyConfigSource source)
         Weakness? weakness = null
     )
     {
-        // The text mostly names the path; where that is a pattern, nobody else could tell its parts.
+        // Redact the path separately: text redaction cannot recognize the segments of a path that is a pattern.
         var shownPath = path is null ? null : Redaction.Path(path);
         var evidence = new Evidence(
             EvidenceLayer.Manifest,
@@ -55,14 +55,14 @@ internal sealed class RouteCollector(ProxyConfigSource source)
             Redaction.Text(string.IsNullOrEmpty(path) ? shortText : shortText.Replace(path, shownPath, StringComparison.Ordinal))
         );
 
-        // Where no loss is noticed, no backup is ever asked.
+        // A proxy that detects no failures never uses its backup backends.
         var asked = weakness?.Kind == WeaknessKind.NoFailover ? backends.Where(b => !b.IsBackup) : backends;
         _drafts.Add(
             new Draft(port, host, shownPath, sentPath, [.. asked.Distinct()], client, unknownReason, evidence, isSplit, weakness)
         );
     }
 
-    /// <summary>Replaces <c>${NAME}</c> and <c>$NAME</c> of the container's environment; other dollar signs are the proxy's own.</summary>
+    /// <summary>Expands the container's <c>${NAME}</c> and <c>$NAME</c> variables, and preserves the proxy's own.</summary>
     public InterpolatedText Expand(string text) =>
         Interpolation.Expand(text, name => Source.Environment(name) ?? OwnVariable(name));
 
@@ -115,7 +115,8 @@ internal sealed class RouteCollector(ProxyConfigSource source)
         };
     }
 
-    /// <summary>A variable of the proxy itself (lower case by custom) stays; one in capitals should come from the environment.</summary>
+    /// <summary>Preserves a variable of the proxy itself, which is lowercase by convention.</summary>
+    /// <returns>Null for an uppercase name, which is expected to come from the environment.</returns>
     private Variable? OwnVariable(string name) =>
         name.AsSpan().IndexOfAnyInRange('a', 'z') < 0
             ? null

@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Scanning;
 
-/// <summary>Tells the plays and tasks of Ansible that run services or containers from those that set up something else.</summary>
+/// <summary>Detects Ansible plays and tasks that run services or containers.</summary>
 internal static class AnsiblePlays
 {
     private static readonly string[] Runners =
@@ -35,7 +35,9 @@ internal static class AnsiblePlays
             .SelectMany(s => play[s]?.Items ?? [])
             .SelectMany(t => t["block"]?.Items ?? [t]);
 
-    /// <summary>The module may carry the name of its collection: "community.docker.docker_container".</summary>
+    /// <summary>
+    /// Returns whether a task starts a service. Module names can be qualified: "community.docker.docker_container".
+    /// </summary>
     private static bool IsRunner(YamlNode task) =>
         task.Entries.Any(e =>
             Runners.Contains(e.Key[(e.Key.LastIndexOf('.') + 1)..], StringComparer.Ordinal)

@@ -1,12 +1,12 @@
 namespace Spof.Manifests.Scanning;
 
 /// <summary>
-/// Finds the scripts that create what the system runs on, or in, by commands: such a script is a manifest that nobody can read. A build
-/// server that hands a version over is noted, for what it deploys to is written elsewhere.
+/// Detects scripts that create infrastructure with commands, which the analysis cannot read as it reads manifests. A pipeline
+/// that only deploys a new version gets a note, because its target is defined elsewhere.
 /// </summary>
 internal static class DeployCommands
 {
-    /// <summary>Commands that create what runs, or what it needs, for good.</summary>
+    /// <summary>The commands that create long-lived workloads or their dependencies.</summary>
     private static readonly (string Command, string Tool)[] Creating =
     [
         ("az webapp create", "Azure CLI"),
@@ -35,7 +35,7 @@ internal static class DeployCommands
         ("docker service create", "Docker Swarm"),
     ];
 
-    /// <summary>Commands and steps that hand a version over.</summary>
+    /// <summary>The commands and pipeline steps that deploy a new version.</summary>
     private static readonly (string Command, string Tool)[] Delivering =
     [
         ("kubectl apply", "kubectl"),
@@ -67,7 +67,7 @@ internal static class DeployCommands
         ("task: HelmDeploy", "Helm"),
     ];
 
-    /// <summary>What a script or pipeline deploys by itself; null when it deploys nothing, or only what manifests describe.</summary>
+    /// <summary>Returns a gap for what a script or pipeline deploys with commands, or null if it has no such command.</summary>
     public static Gap? GapForCommands(ManifestFile file)
     {
         var isPipeline = ScriptCommands.IsPipeline(file.Path);
@@ -100,18 +100,26 @@ internal static class DeployCommands
                     : new Gap(command.At, "not read by this version: containers that 'docker run' starts") { Deploys = "Docker" };
             }
 
-            noted ??=
-                command.Text.StartsWith("docker run -d", StringComparison.Ordinal)
-                || command.Text.StartsWith("docker run --detach", StringComparison.Ordinal)
-                    ? (command, "Docker")
-                : isPipeline && Find(Delivering, command) is { } tool ? (command, tool)
-                : null;
+            noted ??= FindToolToNote(command, isPipeline) is { } tool ? (command, tool) : null;
         }
 
         return noted is { } found ? Note(found.At, found.Tool) : null;
     }
 
-    // A container that comes back by itself is meant to stay; any other may be a tool, or a store for an afternoon.
+    private static string? FindToolToNote(ScriptCommand command, bool isPipeline)
+    {
+        if (
+            command.Text.StartsWith("docker run -d", StringComparison.Ordinal)
+            || command.Text.StartsWith("docker run --detach", StringComparison.Ordinal)
+        )
+        {
+            return "Docker";
+        }
+
+        return isPipeline ? Find(Delivering, command) : null;
+    }
+
+    // A container with a restart policy is meant to keep running. Any other may be a tool or a temporary database.
     private static bool IsLasting(ScriptCommand command) =>
         command.Text.StartsWith("docker run ", StringComparison.Ordinal)
         && (

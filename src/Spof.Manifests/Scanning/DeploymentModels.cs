@@ -18,7 +18,9 @@ internal sealed record DeploymentModels(
     /// <summary>The models of a scan without catalogs.</summary>
     public static DeploymentModels BuiltIn { get; } = new(OperatorCatalog.BuiltIn, [], []);
 
-    /// <summary>Returns true for the path of a catalog that applies to the manifests. Catalogs of tests and examples do not.</summary>
+    /// <summary>
+    /// Returns true for the path of a catalog that applies to the manifests. Catalogs of tests and examples do not.
+    /// </summary>
     public static bool IsCatalogue(string path) =>
         RootedPath.FileName(path) == CatalogueFormat.FileName
         && SideFolders.PurposeOf(path) is not (Purpose.Example or Purpose.Test);

@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Scanning;
 
-/// <summary>Formats by file ending.</summary>
+/// <summary>Identifies file formats by extension.</summary>
 internal static class FileNames
 {
     public static bool IsYaml(ReadOnlySpan<char> path) =>

@@ -24,24 +24,26 @@ internal sealed class FileSet
         _known = new HashSet<string>(paths, StringComparer.Ordinal);
     }
 
-    /// <summary>All paths, relative to the root, in ordinal order.</summary>
+    /// <summary>Gets all paths, relative to the root, in ordinal order.</summary>
     public IReadOnlyList<string> Paths { get; }
 
-    /// <summary>The links to folders of the tree, with where each leads. No path goes through one.</summary>
+    /// <summary>
+    /// Gets the target of each symbolic link to a scanned folder. No entry of <see cref="Paths"/> contains a link.
+    /// </summary>
     public IReadOnlyDictionary<string, string> Links { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>The budget of the scan. Each file that is opened raises it.</summary>
+    /// <summary>Gets the work budget of the scan, which grows with each file that is opened.</summary>
     public ManifestBudget Budget { get; init; } = new(new());
 
-    /// <summary>What could not be opened so far.</summary>
+    /// <summary>Gets a gap for each file that could not be opened so far.</summary>
     public IEnumerable<Gap> Gaps => _gaps;
 
-    /// <summary>What a file that was opened tells scanners to pass over.</summary>
+    /// <summary>Returns the suppressions in a file, or none if the file has not been opened.</summary>
     public Suppression[] SuppressionsIn(string path) => _suppressions.GetValueOrDefault(path, []);
 
     public bool Contains(string path) => _known.Contains(path);
 
-    /// <summary>The paths that start so, such as those of a folder when the text ends with a slash.</summary>
+    /// <summary>Returns the paths that start with a prefix, such as a folder path that ends with a slash.</summary>
     public IEnumerable<string> Below(string prefix)
     {
         var (low, high) = (0, Paths.Count);
@@ -54,18 +56,20 @@ internal sealed class FileSet
         return Paths.Skip(low).TakeWhile(p => p.StartsWith(prefix, StringComparison.Ordinal));
     }
 
-    /// <summary>Opens a file of the tree; null when it is not in the tree or cannot be read as text (then a gap says why).</summary>
+    /// <summary>
+    /// Opens a text file. Returns null if it was not scanned or is unreadable; the latter is recorded as a gap.
+    /// </summary>
     public ManifestFile? Open(string path) => _known.Contains(path) ? _opened.GetOrAdd(path, Load) : null;
 
-    /// <summary>Opens a file of the tree that is no text.</summary>
-    /// <exception cref="IOException">It cannot be opened.</exception>
+    /// <summary>Opens a scanned binary file.</summary>
+    /// <exception cref="IOException">The file cannot be opened.</exception>
     public Stream OpenBytes(string path) =>
         CountInput(RegularFile.OpenRead(Path.Combine(_root, _known.Contains(path) ? path : throw new FileNotFoundException())));
 
-    /// <summary>The paths in a folder and below it.</summary>
+    /// <summary>Returns the paths in a folder and its subfolders.</summary>
     public IEnumerable<string> In(string folder) => Below(folder.Length == 0 ? "" : folder + "/");
 
-    /// <summary>The same as a program sees them that follows the links in the folder; not those behind a link.</summary>
+    /// <summary>Returns the paths in a folder and its subfolders, following one level of symbolic links.</summary>
     public IEnumerable<string> ThroughLinks(string folder) =>
         In(folder)
             .Concat(
@@ -75,7 +79,7 @@ internal sealed class FileSet
                 select link.Key + path[link.Value.Length..]
             );
 
-    /// <summary>Where a file or folder lies whose path may go through a link.</summary>
+    /// <summary>Returns the real location of a path that may contain a symbolic link to a folder.</summary>
     public string Real(string path) =>
         Links.Count > 0 && RootedPath.FoldersAround(path + "/").FirstOrDefault(Links.ContainsKey) is { } link
             ? Links[link] + path[link.Length..]
@@ -103,7 +107,7 @@ internal sealed class FileSet
         }
     }
 
-    /// <summary>Raises the budget once for each file, however many links lead to it.</summary>
+    /// <summary>Increases the budget once per file, regardless of how many links refer to it.</summary>
     private FileStream CountInput(FileStream file)
     {
         var path = new FileInfo(file.Name).LinkTarget is null ? file.Name : RealPath.Resolve(file.Name);

@@ -3,8 +3,8 @@ using Spof.Manifests.Containers;
 namespace Spof.Manifests.Scanning;
 
 /// <summary>
-/// Tells which format that is not read a file is of: by its name where nothing else has such a name, else by its content. A file is
-/// opened only when its name allows it, and parsed only when its text shows the keys of a format.
+/// Identifies deployment formats that the analysis does not read, by file name if that is unambiguous and otherwise by content.
+/// A file is opened only if its name is plausible, and parsed only if its text contains the keys of a format.
 /// </summary>
 internal static class FormatRecognition
 {
@@ -64,12 +64,25 @@ internal static class FormatRecognition
         || Ends(name, ".service")
         || Ends(name, ".pubxml");
 
-    private static UnreadFormat? OfContent(ManifestFile file, FileSet files) =>
-        ProjectPrograms.IsCandidate(file.Name) ? ProjectPrograms.RecognizeProgram(file, files)
-        : FileNames.IsYaml(file.Name) ? OfYaml(file)
-        : TemplateOf(file.Name) is { } inner ? OfMarkup(file, inner)
-        : FileNames.IsJson(file.Name) || Ends(file.Name, ".template") ? OfJson(file)
-        : OfOther(file);
+    private static UnreadFormat? OfContent(ManifestFile file, FileSet files)
+    {
+        if (ProjectPrograms.IsCandidate(file.Name))
+        {
+            return ProjectPrograms.RecognizeProgram(file, files);
+        }
+
+        if (FileNames.IsYaml(file.Name))
+        {
+            return OfYaml(file);
+        }
+
+        if (TemplateOf(file.Name) is { } renderedName)
+        {
+            return OfMarkup(file, renderedName);
+        }
+
+        return FileNames.IsJson(file.Name) || Ends(file.Name, ".template") ? OfJson(file) : OfOther(file);
+    }
 
     private static UnreadFormat? OfJson(ManifestFile file)
     {
@@ -102,22 +115,12 @@ internal static class FormatRecognition
         return OfPlatform(file) ?? OfServices(file) ?? OfItems(file);
     }
 
-    /// <summary>Formats that their keys at the top tell, so that nothing has to be parsed.</summary>
+    /// <summary>Recognizes formats by their top-level keys, which avoids parsing most files.</summary>
     private static UnreadFormat? OfPlatform(ManifestFile file)
     {
         if (HasKey(file, "runtime"))
         {
-            return file.Name is "Pulumi.yaml" or "Pulumi.yml" ? UnreadFormat.Pulumi
-                : HasKey(file, "run") && HasKey(file, "build") ? UnreadFormat.AppRunner
-                : HasKey(file, "env")
-                || HasKey(file, "instance_class")
-                || HasKey(file, "handlers")
-                || HasKey(file, "runtime_config")
-                || HasKey(file, "automatic_scaling")
-                || HasKey(file, "manual_scaling")
-                || HasKey(file, "basic_scaling")
-                    ? UnreadFormat.AppEngine
-                : null;
+            return RecognizeFormatWithRuntimeKey(file);
         }
 
         if (HasKey(file, "service") && HasKey(file, "provider") && HasKey(file, "functions"))
@@ -127,9 +130,12 @@ internal static class FormatRecognition
 
         if (HasKey(file, "properties") && HasKey(file, "type") && !HasKey(file, "$schema"))
         {
-            return Has(file, "Microsoft.App/containerApps") ? UnreadFormat.AzureContainers
-                : Has(file, "Microsoft.ContainerInstance/containerGroups") ? UnreadFormat.AzureContainerGroup
-                : null;
+            if (Has(file, "Microsoft.App/containerApps"))
+            {
+                return UnreadFormat.AzureContainers;
+            }
+
+            return Has(file, "Microsoft.ContainerInstance/containerGroups") ? UnreadFormat.AzureContainerGroup : null;
         }
 
         if (HasKey(file, "apps") && Has(file, "appDirPath"))
@@ -137,9 +143,35 @@ internal static class FormatRecognition
             return UnreadFormat.DaprRun;
         }
 
-        return file.Name == "heroku.yml" && (HasKey(file, "build") || HasKey(file, "run")) ? UnreadFormat.Heroku
-            : HasKey(file, "type") && HasKey(file, "name") && IsCopilotType(file) ? UnreadFormat.Copilot
-            : null;
+        if (file.Name == "heroku.yml" && (HasKey(file, "build") || HasKey(file, "run")))
+        {
+            return UnreadFormat.Heroku;
+        }
+
+        return HasKey(file, "type") && HasKey(file, "name") && IsCopilotType(file) ? UnreadFormat.Copilot : null;
+    }
+
+    private static UnreadFormat? RecognizeFormatWithRuntimeKey(ManifestFile file)
+    {
+        if (file.Name is "Pulumi.yaml" or "Pulumi.yml")
+        {
+            return UnreadFormat.Pulumi;
+        }
+
+        if (HasKey(file, "run") && HasKey(file, "build"))
+        {
+            return UnreadFormat.AppRunner;
+        }
+
+        var hasAppEngineKey =
+            HasKey(file, "env")
+            || HasKey(file, "instance_class")
+            || HasKey(file, "handlers")
+            || HasKey(file, "runtime_config")
+            || HasKey(file, "automatic_scaling")
+            || HasKey(file, "manual_scaling")
+            || HasKey(file, "basic_scaling");
+        return hasAppEngineKey ? UnreadFormat.AppEngine : null;
     }
 
     private static bool IsCopilotType(ManifestFile file) =>
@@ -151,7 +183,7 @@ internal static class FormatRecognition
                 or "Request-Driven Web Service"
                 or "Scheduled Job";
 
-    /// <summary>Formats whose list or map is called <c>services</c>, as that of Compose is.</summary>
+    /// <summary>Recognizes formats that, like Compose, have a top-level <c>services</c> key.</summary>
     private static UnreadFormat? OfServices(ManifestFile file)
     {
         if (!HasKey(file, "services"))
@@ -165,19 +197,24 @@ internal static class FormatRecognition
             return null;
         }
 
-        return services.Items.Any(s => s["type"]?.Text is "web" or "worker" or "pserv" or "cron" or "keyvalue" or "redis")
-                ? UnreadFormat.Render
-            : HasKey(file, "region") && services.Items.Any(s => HasAny(s, "github", "gitlab", "git", "image"))
-                ? UnreadFormat.DigitalOcean
-            : services.Items.Any(s =>
-                s["name"] is not null
-                && HasAny(s, "project", "image", "executable", "dockerFile", "azureFunction", "include", "repository")
-            )
-                ? UnreadFormat.Tye
-            : null;
+        if (services.Items.Any(s => s["type"]?.Text is "web" or "worker" or "pserv" or "cron" or "keyvalue" or "redis"))
+        {
+            return UnreadFormat.Render;
+        }
+
+        if (HasKey(file, "region") && services.Items.Any(s => HasAny(s, "github", "gitlab", "git", "image")))
+        {
+            return UnreadFormat.DigitalOcean;
+        }
+
+        var hasTyeService = services.Items.Any(s =>
+            s["name"] is not null
+            && HasAny(s, "project", "image", "executable", "dockerFile", "azureFunction", "include", "repository")
+        );
+        return hasTyeService ? UnreadFormat.Tye : null;
     }
 
-    /// <summary>Formats that are lists of what is deployed.</summary>
+    /// <summary>Recognizes formats that list applications, releases or tasks.</summary>
     private static UnreadFormat? OfItems(ManifestFile file)
     {
         if (
@@ -200,21 +237,35 @@ internal static class FormatRecognition
         return AnsiblePlays.Runs(file) ? UnreadFormat.Ansible : null;
     }
 
-    /// <summary>A manifest of another format in which something else puts values first, such as "deployment.yaml.j2".</summary>
-    private static UnreadFormat? OfMarkup(ManifestFile file, string inner) =>
-        HasKey(file, "apiVersion") && HasKey(file, "kind") ? UnreadFormat.KubernetesTemplate
-        : HasKey(file, "services") && (Has(file, "image:") || Has(file, "build:")) ? UnreadFormat.ComposeTemplate
-        : inner.StartsWith("helmfile", StringComparison.OrdinalIgnoreCase) && Has(file, "releases:") ? UnreadFormat.Helmfile
-        : null;
+    /// <summary>Recognizes a manifest that a template engine must render first, such as "deployment.yaml.j2".</summary>
+    private static UnreadFormat? OfMarkup(ManifestFile file, string inner)
+    {
+        if (HasKey(file, "apiVersion") && HasKey(file, "kind"))
+        {
+            return UnreadFormat.KubernetesTemplate;
+        }
+
+        if (HasKey(file, "services") && (Has(file, "image:") || Has(file, "build:")))
+        {
+            return UnreadFormat.ComposeTemplate;
+        }
+
+        return inner.StartsWith("helmfile", StringComparison.OrdinalIgnoreCase) && Has(file, "releases:")
+            ? UnreadFormat.Helmfile
+            : null;
+    }
 
     private static UnreadFormat? OfOther(ManifestFile file)
     {
         var name = file.Name;
         if (Ends(name, ".hcl") || Ends(name, ".nomad"))
         {
-            return HasLine(file, "job \"") && Has(file, "group \"") ? UnreadFormat.Nomad
-                : name.StartsWith("docker-bake", StringComparison.Ordinal) ? UnreadFormat.Bake
-                : null;
+            if (HasLine(file, "job \"") && Has(file, "group \""))
+            {
+                return UnreadFormat.Nomad;
+            }
+
+            return name.StartsWith("docker-bake", StringComparison.Ordinal) ? UnreadFormat.Bake : null;
         }
 
         if (Ends(name, ".xml"))
@@ -232,18 +283,20 @@ internal static class FormatRecognition
             return HasLine(file, "[Container]") || HasLine(file, "[Kube]") ? UnreadFormat.Quadlet : null;
         }
 
-        return Ends(name, ".service")
-            ? SystemdUnits.Runs(file)
-                ? UnreadFormat.Systemd
-                : null
-            : name == "railway.toml"
-                ? UnreadFormat.Railway
-                : name == "Procfile" && (HasKey(file, "web") || HasKey(file, "worker"))
-                    ? UnreadFormat.Heroku
-                    : null;
+        if (Ends(name, ".service"))
+        {
+            return SystemdUnits.Runs(file) ? UnreadFormat.Systemd : null;
+        }
+
+        if (name == "railway.toml")
+        {
+            return UnreadFormat.Railway;
+        }
+
+        return name == "Procfile" && (HasKey(file, "web") || HasKey(file, "worker")) ? UnreadFormat.Heroku : null;
     }
 
-    /// <summary>The name without the ending of a template engine; null when there is none, or when what is left is no YAML.</summary>
+    /// <summary>Returns a YAML template's name without its template extension, or null if the file is not one.</summary>
     private static string? TemplateOf(ReadOnlySpan<char> name)
     {
         foreach (var ending in TemplateEndings)

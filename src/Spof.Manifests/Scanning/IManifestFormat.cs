@@ -1,17 +1,19 @@
 namespace Spof.Manifests.Scanning;
 
-/// <summary>Reads one format of manifest. The first format of <see cref="ManifestFormats.All"/> that claims a file reads it.</summary>
+/// <summary>
+/// Reads one manifest format. Each file goes to the first of <see cref="ManifestFormats.All"/> that accepts it.
+/// </summary>
 internal interface IManifestFormat
 {
-    /// <summary>Name of the format in the list of inputs, such as "kubernetes".</summary>
+    /// <summary>Gets the name of the format, such as "kubernetes", as shown in the list of inputs.</summary>
     string Name { get; }
 
-    /// <summary>True when a file of this path may be of this format; decides by the path alone whether the file is opened.</summary>
+    /// <summary>Returns whether a file can have this format, based only on its path. Other files are not opened.</summary>
     bool IsCandidate(string path);
 
-    /// <summary>True when the file is of this format. Called from several threads.</summary>
+    /// <summary>Returns whether a file has this format. Called concurrently from several threads.</summary>
     bool Claims(ManifestFile file);
 
-    /// <summary>Turns all claimed files, in ordinal order of their paths, into declarations.</summary>
+    /// <summary>Reads the declarations of all accepted files, which are passed in ordinal order of their paths.</summary>
     void Read(IReadOnlyList<ManifestFile> claimed, ManifestReading reading);
 }

@@ -4,8 +4,8 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Scanning;
 
 /// <summary>
-/// One text file of the scanned tree. Its YAML is parsed at most once, when first asked for. The text is not kept beside it: few ask for both, and the files of a
-/// large cluster would fill the memory twice.
+/// Represents a scanned text file. Its YAML is parsed once, on first use, and the text is then released: few callers need both,
+/// and keeping both would double the memory used for a large cluster.
 /// </summary>
 internal sealed class ManifestFile
 {
@@ -13,10 +13,10 @@ internal sealed class ManifestFile
     private readonly Lazy<YamlFile> _yaml;
     private string? _text;
 
-    /// <param name="path">Path relative to the scanned root, with forward slashes.</param>
-    /// <param name="text">What stands in it.</param>
-    /// <param name="read">Reads the same once more.</param>
-    /// <param name="budget">Pays for the aliases of its YAML; null for a text that is not read as YAML.</param>
+    /// <param name="path">The path relative to the scanned root, with forward slashes.</param>
+    /// <param name="text">The content of the file.</param>
+    /// <param name="read">A function that reads the content again.</param>
+    /// <param name="budget">The work budget for expanding YAML aliases, or null if the text is not read as YAML.</param>
     public ManifestFile(string path, string text, Func<string> read, Budget? budget = null)
     {
         Path = path;
@@ -32,20 +32,20 @@ internal sealed class ManifestFile
         });
     }
 
-    /// <summary>Path relative to the scanned root, with forward slashes.</summary>
+    /// <summary>Gets the path relative to the scanned root, with forward slashes.</summary>
     public string Path { get; }
 
-    /// <summary>Last segment of the path.</summary>
+    /// <summary>Gets the last segment of the path.</summary>
     public string Name { get; }
 
-    /// <summary>Folder relative to the scanned root, without a trailing slash; empty for the root.</summary>
+    /// <summary>Gets the folder relative to the scanned root, without a trailing slash; empty for the root.</summary>
     public string Folder { get; }
 
     public string Text => _text ??= _read();
 
-    /// <summary>The text read as YAML (JSON is YAML).</summary>
+    /// <summary>Gets the text parsed as YAML, which includes JSON.</summary>
     public YamlFile Yaml => _yaml.Value;
 
-    /// <summary>Position of the first line.</summary>
+    /// <summary>Gets the position of the first line.</summary>
     public SourcePosition Start => new(Path, 1);
 }

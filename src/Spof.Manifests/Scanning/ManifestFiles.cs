@@ -6,7 +6,10 @@ namespace Spof.Manifests.Scanning;
 /// <summary>Lists the files below a root that may hold manifests.</summary>
 internal static class ManifestFiles
 {
-    /// <returns>Relative paths with forward slashes in ordinal order, a gap for each folder or link that is not followed, and where the links to folders lead.</returns>
+    /// <returns>
+    /// The relative paths with forward slashes in ordinal order, a gap for each skipped folder or link, and the target of each
+    /// folder link.
+    /// </returns>
     public static (List<string> Paths, List<Gap> Gaps, Dictionary<string, string> Links) List(
         ManifestReaderOptions options,
         CancellationToken cancellation
@@ -49,7 +52,7 @@ internal static class ManifestFiles
         return (paths, gaps, links);
     }
 
-    /// <summary>True for what is a manifest by its name alone.</summary>
+    /// <summary>Returns whether a file name alone identifies a manifest.</summary>
     private static bool IsManifest(string name) =>
         ComposeFileName.Parse(name) is not null
         || Kubernetes.Kustomize.KustomizeBuild.IsKustomization(name)

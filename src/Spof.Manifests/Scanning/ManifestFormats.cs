@@ -13,10 +13,10 @@ using Spof.Manifests.Proxies.Yarp;
 
 namespace Spof.Manifests.Scanning;
 
-/// <summary>The formats that this version reads, in the order in which they are asked.</summary>
+/// <summary>Lists the supported manifest formats in the order in which they are tried.</summary>
 internal static class ManifestFormats
 {
-    /// <summary>Proxy configurations, in files of their own and mounted into containers.</summary>
+    /// <summary>Gets the parsers for proxy configurations, whether standalone or mounted into containers.</summary>
     public static IReadOnlyList<IProxyConfigParser> Proxies { get; } =
     [
         new NginxConfigParser(),

@@ -1,35 +1,35 @@
 namespace Spof.Manifests;
 
-/// <summary>What to read.</summary>
+/// <summary>Specifies which manifests to read and how.</summary>
 public sealed record ManifestReaderOptions
 {
-    /// <summary>Folder to scan; every path in the result is relative to it.</summary>
+    /// <summary>Gets the folder to scan. All paths in the result are relative to it.</summary>
     public required string Root { get; init; }
 
-    /// <summary>Environment that chooses overlays, such as "Production".</summary>
+    /// <summary>Gets the environment that selects overlays, such as "Production".</summary>
     public string Environment { get; init; } = "Production";
 
-    /// <summary>Name of the system, for projects at the root that have none; the name of the root folder when null.</summary>
+    /// <summary>Gets the name for unnamed projects at the root. If null, the name of the root folder is used.</summary>
     public string? SystemName { get; init; }
 
-    /// <summary>Path patterns of the files to read; empty means all.</summary>
+    /// <summary>Gets the path patterns of the files to read. If empty, all files are read.</summary>
     public ImmutableArray<string> Include { get; init; } = [];
 
-    /// <summary>Path patterns of files and folders that are left out.</summary>
+    /// <summary>Gets the path patterns of the files and folders to skip.</summary>
     public ImmutableArray<string> Exclude { get; init; } = [];
 
-    /// <summary>Charts, values and overlays that the user names.</summary>
+    /// <summary>Gets the charts, values and overlays that the user configured.</summary>
     public StatedDeployments Stated { get; init; } = new();
 
-    /// <summary>The catalogs outside <see cref="Root"/>, in order of precedence. Those inside it take precedence over all of them.</summary>
+    /// <summary>Gets the catalogs outside <see cref="Root"/>, in order of precedence. Catalogs inside it override them.</summary>
     public ImmutableArray<CatalogueText> Catalogues { get; init; } = [];
 
-    /// <summary>True to make the checks of <see cref="ConceptCheck.WorkloadRule"/>.</summary>
+    /// <summary>Gets whether the checks of <see cref="ConceptCheck.WorkloadRule"/> are run.</summary>
     public bool ChecksWorkloads { get; init; }
 
-    /// <summary>The budget of the scan that this read is part of; null for a budget of its own with the default limit on steps.</summary>
+    /// <summary>Gets the work budget of the enclosing scan, or null to use a new budget with the default step limit.</summary>
     public Files.ScanBudget? Budget { get; init; }
 
-    /// <summary>Largest file that is read, in bytes; a larger one is a gap.</summary>
+    /// <summary>Gets the maximum file size in bytes. A larger file is reported as a gap.</summary>
     public long MaxFileSize { get; init; } = 10 * 1024 * 1024;
 }

@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Scanning;
 
-/// <summary>One scan under way: what the formats may look up, and what they have found so far.</summary>
+/// <summary>Holds the inputs of a manifest scan and the results that the format readers have produced so far.</summary>
 internal sealed class ManifestReading(FileSet files, string environment, string systemName = "system")
 {
     private readonly Dictionary<string, string> _inputs = new(StringComparer.Ordinal);
@@ -9,25 +9,25 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
 
     public FileSet Files { get; } = files;
 
-    /// <summary>Environment that chooses overlays, such as "Production".</summary>
+    /// <summary>Gets the environment that selects overlays, such as "Production".</summary>
     public string Environment { get; } = environment;
 
-    /// <summary>Name of the system, for what is named after it.</summary>
+    /// <summary>Gets the name of the system, which is the default name for unnamed projects.</summary>
     public string SystemName { get; } = systemName;
 
-    /// <summary>What the user says is deployed.</summary>
+    /// <summary>Gets the deployments that the user configured.</summary>
     public StatedDeployments Stated { get; init; } = new();
 
     /// <summary>The models of operators and Terraform modules.</summary>
     public DeploymentModels Models { get; init; } = DeploymentModels.BuiltIn;
 
-    /// <summary>What the formats have found so far. Those that are read last join and complete what the others declare.</summary>
+    /// <summary>Gets the deployment targets found so far. Later formats can merge and extend those of earlier ones.</summary>
     public List<TargetDeclaration> Targets { get; } = [];
 
-    /// <summary>The keys of configuration that an app host has asked for.</summary>
+    /// <summary>Gets the configuration keys that an AppHost has read.</summary>
     public HashSet<string> TakenNames { get; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>What Terraform installs into a cluster, and where it says so.</summary>
+    /// <summary>Gets the deployments that Terraform installs into a cluster, each with its location.</summary>
     public List<(Kubernetes.Deployments.Deployment Deployment, SourcePosition At)> Installed { get; } = [];
 
     /// <inheritdoc cref="ManifestReaderOptions.ChecksWorkloads"/>
@@ -35,7 +35,7 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
 
     public CancellationToken Cancellation { get; init; }
 
-    /// <summary>True when manifests say what runs in a cluster.</summary>
+    /// <summary>Gets whether any Kubernetes target has workloads.</summary>
     public bool HasCluster => Targets.Exists(t => t.Kind == TargetKind.Kubernetes && !t.Workloads.IsEmpty);
 
     public void AddTarget(TargetDeclaration target) =>
@@ -45,7 +45,9 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
 
     public void AddGaps(IEnumerable<Gap> gaps) => _gaps.AddRange(gaps);
 
-    /// <summary>Runs the work for one unit of input. An exception becomes a gap of the scan, even if the unit is a variant that is not analyzed.</summary>
+    /// <summary>
+    /// Processes one unit of input. An exception becomes a gap, even if the unit is a variant that is not analyzed.
+    /// </summary>
     /// <inheritdoc cref="InternalErrors.Isolate"/>
     public void Isolate(SourcePosition at, string phase, Action work)
     {
@@ -56,13 +58,13 @@ internal sealed class ManifestReading(FileSet files, string environment, string 
         monitored?.BeginUnit(outerPhase, outerAt);
     }
 
-    /// <summary>Notes that a file was read; the first format that says so names it.</summary>
+    /// <summary>Records that a file was read. If several formats read it, the first is recorded.</summary>
     public void AddInput(string path, string format) => _inputs.TryAdd(path, format);
 
-    /// <summary>True when some format has read the file.</summary>
+    /// <summary>Returns whether any format has read the file.</summary>
     public bool WasRead(string path) => _inputs.ContainsKey(path);
 
-    /// <summary>The result in an order that depends on the content alone.</summary>
+    /// <summary>Returns the result of the scan in a deterministic order.</summary>
     public ManifestModel ToModel() =>
         new()
         {

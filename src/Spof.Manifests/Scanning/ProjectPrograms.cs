@@ -3,14 +3,14 @@ using System.Xml;
 
 namespace Spof.Manifests.Scanning;
 
-/// <summary>C# programs that deploy a system instead of being a part of it: app hosts of Aspire, and apps of the AWS CDK and of Pulumi.</summary>
+/// <summary>Detects C# programs that deploy a system: Aspire AppHosts, AWS CDK apps and Pulumi programs.</summary>
 internal static partial class ProjectPrograms
 {
     private static readonly string[] TestPackages = ["Aspire.Hosting.Testing", "Microsoft.NET.Test.Sdk", "\"xunit", "MSTest"];
 
     public static readonly XmlReaderSettings Safe = new() { DtdProcessing = DtdProcessing.Prohibit, XmlResolver = null };
 
-    /// <summary>True for a file that may be one by its name.</summary>
+    /// <summary>Returns whether a file name can belong to a deployment program.</summary>
     public static bool IsCandidate(ReadOnlySpan<char> name) =>
         name.EndsWith(".csproj", StringComparison.OrdinalIgnoreCase)
         || name.EndsWith(".fsproj", StringComparison.OrdinalIgnoreCase)
@@ -19,7 +19,7 @@ internal static partial class ProjectPrograms
             && name.Contains("apphost", StringComparison.OrdinalIgnoreCase)
         );
 
-    /// <summary>True for an app host in C#.</summary>
+    /// <summary>Returns whether a file is a C# AppHost.</summary>
     public static bool IsAppHost(string path, FileSet files) =>
         IsCandidate(Containers.RootedPath.FileName(path))
         && !path.EndsWith(".fsproj", StringComparison.OrdinalIgnoreCase)
@@ -30,19 +30,24 @@ internal static partial class ProjectPrograms
     {
         if (file.Name.EndsWith(".cs", StringComparison.OrdinalIgnoreCase))
         {
-            // A program in one file says in its first lines what a project file would say.
+            // A file-based app specifies its SDK and packages in directives instead of a project file.
             return AppHostDirective().IsMatch(file.Text) ? UnreadFormat.AspireHost : null;
         }
 
-        // The tests of an app host refer to its packages too.
-        return Array.Exists(TestPackages, file.Text.Contains)
-            ? null
-            : Named(file)
-                ?? (
-                    file.Name.Contains("apphost", StringComparison.OrdinalIgnoreCase) && BuildsDistributedApplication(file, files)
-                        ? UnreadFormat.AspireHost
-                        : null
-                );
+        // The test projects of an AppHost reference the same packages.
+        if (Array.Exists(TestPackages, file.Text.Contains))
+        {
+            return null;
+        }
+
+        if (Named(file) is { } format)
+        {
+            return format;
+        }
+
+        return file.Name.Contains("apphost", StringComparison.OrdinalIgnoreCase) && BuildsDistributedApplication(file, files)
+            ? UnreadFormat.AspireHost
+            : null;
     }
 
     /// <summary>Aspire 17 replaces the SDK with a package.</summary>
@@ -72,7 +77,7 @@ internal static partial class ProjectPrograms
         }
         catch (XmlException)
         {
-            // The reader of code tells that the project is broken.
+            // Code analysis reports the invalid project file.
         }
 
         return null;
@@ -94,16 +99,28 @@ internal static partial class ProjectPrograms
         }
 
         var package = element.LocalName == "PackageReference" ? element.GetAttribute("Include") : null;
-        return package is null ? null
-            : package.Equals("Aspire.Hosting.AppHost", StringComparison.OrdinalIgnoreCase) ? UnreadFormat.AspireHost
-            : package.StartsWith("Amazon.CDK", StringComparison.OrdinalIgnoreCase) ? UnreadFormat.Cdk
-            : package.Equals("Pulumi", StringComparison.OrdinalIgnoreCase)
-            || package.StartsWith("Pulumi.", StringComparison.OrdinalIgnoreCase)
-                ? UnreadFormat.Pulumi
-            : null;
+        if (package is null)
+        {
+            return null;
+        }
+
+        if (package.Equals("Aspire.Hosting.AppHost", StringComparison.OrdinalIgnoreCase))
+        {
+            return UnreadFormat.AspireHost;
+        }
+
+        if (package.StartsWith("Amazon.CDK", StringComparison.OrdinalIgnoreCase))
+        {
+            return UnreadFormat.Cdk;
+        }
+
+        var isPulumi =
+            package.Equals("Pulumi", StringComparison.OrdinalIgnoreCase)
+            || package.StartsWith("Pulumi.", StringComparison.OrdinalIgnoreCase);
+        return isPulumi ? UnreadFormat.Pulumi : null;
     }
 
-    /// <summary>Build files above the project may bring the packages; then its program tells.</summary>
+    /// <summary>Checks the program's source, because build files in parent folders can supply the package references.</summary>
     private static bool BuildsDistributedApplication(ManifestFile project, FileSet files) =>
         ((string[])["Program.cs", "AppHost.cs"]).Any(name =>
             files

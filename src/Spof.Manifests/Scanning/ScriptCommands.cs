@@ -3,19 +3,19 @@ using Spof.Manifests.Containers;
 
 namespace Spof.Manifests.Scanning;
 
-/// <param name="At">Where it begins.</param>
+/// <param name="At">The location at which the command starts.</param>
 /// <param name="Text">The command with its arguments, on one line.</param>
 internal sealed record ScriptCommand(SourcePosition At, string Text);
 
 /// <summary>
-/// The commands of scripts, Makefiles and pipelines, one by one: lines that go on are joined, chains are split. No script is run, and no
-/// variable is followed.
+/// Extracts the commands of scripts, Makefiles and pipelines. Continued lines are joined and chained commands are split. Scripts
+/// are not run and variables are not expanded.
 /// </summary>
 internal static class ScriptCommands
 {
     private static readonly string[] Chains = ["&&", "||", ";", "|", "$("];
 
-    /// <summary>What may stand before a command on its line: keywords of shells, and the keys of pipelines.</summary>
+    /// <summary>The shell keywords and pipeline keys that can precede a command on its line.</summary>
     private static readonly string[] Leads =
     [
         "- ",
@@ -48,7 +48,7 @@ internal static class ScriptCommands
         || name is "Makefile" or "makefile" or "GNUmakefile" or "justfile"
         || name.EndsWith(".mk", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>True for the file of a build server, whose commands run for every change of the code.</summary>
+    /// <summary>Returns whether a path is a CI pipeline definition.</summary>
     public static bool IsPipeline(string path) =>
         FileNames.IsYaml(path)
         && (

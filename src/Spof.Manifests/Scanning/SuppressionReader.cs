@@ -3,12 +3,12 @@ using System.Text.RegularExpressions;
 namespace Spof.Manifests.Scanning;
 
 /// <summary>
-/// Finds what a file tells scanners to pass over, and the resource that is meant. It reads lines and their indentation, for no parser keeps comments, and a template is
-/// no document of its format yet.
+/// Finds the suppressions in a file and the resource that each applies to. It works on lines and indentation, because the parsers
+/// discard comments and an unrendered template is not a valid document.
 /// </summary>
 internal sealed partial class SuppressionReader
 {
-    /// <summary>What a file holds that has any.</summary>
+    /// <summary>The markers of a suppression. A file without any of them is skipped.</summary>
     private static readonly string[] Marks = ["spof:accept", "spof/accept", "checkov", "kube-linter.io/", "kube-score/ignore"];
 
     private readonly string _path;
@@ -25,7 +25,7 @@ internal sealed partial class SuppressionReader
 
     private static int IndentOf(string line) => line.Length - line.TrimStart().Length;
 
-    /// <summary>False for an empty line, a comment, a decorator and an action of a template.</summary>
+    /// <summary>Returns false for an empty line, a comment, a decorator or a template action.</summary>
     private static bool IsContent(string line) =>
         line.AsSpan().TrimStart() is [not ('#' or '@'), ..] text && !text.StartsWith("//") && !text.StartsWith("{{");
 
@@ -81,7 +81,10 @@ internal sealed partial class SuppressionReader
             : [];
     }
 
-    /// <summary>A document of Kubernetes, a service of Compose, a resource of a cloud; in any other file the statement or block that begins there.</summary>
+    /// <summary>
+    /// Returns the line range of the Kubernetes document, Compose service or cloud resource that contains a line. In other files,
+    /// returns the statement or block that starts there.
+    /// </summary>
     private (int First, int Last) ResourceAt(int number)
     {
         var anchor = AnchorOf(number);
@@ -89,14 +92,7 @@ internal sealed partial class SuppressionReader
         switch (Path.GetExtension(_path).ToLowerInvariant())
         {
             case ".yaml" or ".yml":
-                var first = Array.FindLastIndex(_lines, anchor, IsSeparator) + 1;
-                var end = Array.FindIndex(_lines, anchor + 1, IsSeparator) is >= 0 and var found ? found : _lines.Length;
-                var kind = Array.Find(_lines[first..end], l => l.StartsWith("kind:", StringComparison.Ordinal));
-                return kind?.TrimEnd().TrimEnd('"', '\'').EndsWith("List", StringComparison.Ordinal) == true
-                        ? Block(around.LastOrDefault(n => _lines[n].TrimStart().StartsWith('-'), anchor))
-                    : kind is not null ? (first, end - 1)
-                    : around.Length > 1 ? Block(around[^2])
-                    : (anchor, anchor);
+                return FindYamlResourceLines(anchor, around);
             case ".tf" or ".tofu" or ".bicep":
                 return Block(around[^1]);
             case ".json" or ".template":
@@ -106,17 +102,38 @@ internal sealed partial class SuppressionReader
         }
     }
 
-    /// <summary>The line that a comment speaks of: its own, else the next one, unless it is the last of a block or a document.</summary>
+    private (int First, int Last) FindYamlResourceLines(int anchor, int[] enclosingLines)
+    {
+        var first = Array.FindLastIndex(_lines, anchor, IsSeparator) + 1;
+        var end = Array.FindIndex(_lines, anchor + 1, IsSeparator) is >= 0 and var found ? found : _lines.Length;
+        var kind = Array.Find(_lines[first..end], l => l.StartsWith("kind:", StringComparison.Ordinal));
+        if (kind is null)
+        {
+            return enclosingLines.Length > 1 ? Block(enclosingLines[^2]) : (anchor, anchor);
+        }
+
+        var isList = kind.TrimEnd().TrimEnd('"', '\'').EndsWith("List", StringComparison.Ordinal);
+        return isList
+            ? Block(enclosingLines.LastOrDefault(n => _lines[n].TrimStart().StartsWith('-'), anchor))
+            : (first, end - 1);
+    }
+
+    /// <summary>
+    /// Returns the line that a comment applies to: its own, the next or, at the end of a block, the previous one.
+    /// </summary>
     private int AnchorOf(int number)
     {
         var before = Array.FindLastIndex(_lines, number, IsContent);
         var next = Array.FindIndex(_lines, number, l => IsContent(l) && (before >= 0 || !IsSeparator(l)));
-        return next < 0 || IsSeparator(_lines[next]) || IndentOf(_lines[next]) < IndentOf(_lines[number])
-            ? (before < 0 ? number : before)
-            : next;
+        if (next < 0 || IsSeparator(_lines[next]) || IndentOf(_lines[next]) < IndentOf(_lines[number]))
+        {
+            return before < 0 ? number : before;
+        }
+
+        return next;
     }
 
-    /// <summary>A line, and those that open the blocks around it, from the inside.</summary>
+    /// <summary>Returns a line and the lines that open its enclosing blocks, innermost first.</summary>
     private IEnumerable<int> Around(int number)
     {
         for (

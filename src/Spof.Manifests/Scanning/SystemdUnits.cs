@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Scanning;
 
-/// <summary>Tells the units of systemd that run a .NET program or a container from those that look after a machine.</summary>
+/// <summary>Distinguishes systemd units that run a .NET program or a container from those that maintain the machine.</summary>
 internal static class SystemdUnits
 {
     private const string Start = "ExecStart=";

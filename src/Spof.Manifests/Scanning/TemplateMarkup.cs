@@ -1,8 +1,8 @@
 namespace Spof.Manifests.Scanning;
 
 /// <summary>
-/// Tells a manifest with un-rendered <c>{{ }}</c> from one that merely carries such text as data (alert texts, dashboards,
-/// workflow parameters, <c>--format</c> arguments).
+/// Distinguishes a manifest with unrendered <c>{{ }}</c> markup from one that contains such text as data, for example in alert
+/// messages, dashboards, workflow parameters or <c>--format</c> arguments.
 /// </summary>
 internal static class TemplateMarkup
 {
@@ -32,7 +32,7 @@ internal static class TemplateMarkup
     private static IEnumerable<YamlNode?> Images(YamlNode document) =>
         (document.Find("spec", "template", "spec") ?? document["spec"])?["containers"]?.Items.Select(c => c["image"]) ?? [];
 
-    // "{{ x }}" without quotes reads as a mapping whose only key is a mapping, of which no entry is kept.
+    // An unquoted "{{ x }}" parses as a mapping whose only key is another mapping. The YAML reader drops such entries.
     private static bool IsMarkup(YamlNode? node) =>
         node switch
         {
@@ -41,7 +41,7 @@ internal static class TemplateMarkup
             _ => false,
         };
 
-    /// <summary>True when a line starts with markup, or markup stands where a value starts, as only a template has it.</summary>
+    /// <summary>Returns whether a line or a value starts with <c>{{</c>, which happens only in a template.</summary>
     public static bool HasControlLine(string text)
     {
         foreach (var line in text.AsSpan().EnumerateLines())

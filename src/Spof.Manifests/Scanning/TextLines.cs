@@ -1,9 +1,9 @@
 namespace Spof.Manifests.Scanning;
 
-/// <summary>Looks for the beginnings of lines, so that a file is parsed only when its text allows it.</summary>
+/// <summary>Searches the beginnings of lines. These cheap checks avoid parsing a file that cannot match a format.</summary>
 internal static class TextLines
 {
-    /// <summary>True when a key stands at the top of a YAML file: in the first column, bare or in quotes.</summary>
+    /// <summary>Returns whether YAML text has the given top-level key, quoted or unquoted, in the first column.</summary>
     public static bool HasKey(string text, string key)
     {
         for (
@@ -23,7 +23,7 @@ internal static class TextLines
         return false;
     }
 
-    /// <summary>True when a line starts so.</summary>
+    /// <summary>Returns whether any line starts with the given prefix.</summary>
     public static bool HasStart(string text, string start)
     {
         var at = text.IndexOf(start, StringComparison.Ordinal);

@@ -1,37 +1,37 @@
 namespace Spof.Manifests.Scanning;
 
-/// <summary>What a file of a format that is not read does for the system.</summary>
+/// <summary>Specifies the role that a file in an unsupported format has in the system.</summary>
 internal enum UnreadRole
 {
-    /// <summary>It deploys the system, or a part of it.</summary>
+    /// <summary>The file deploys all or part of the system.</summary>
     Deploys,
 
-    /// <summary>It changes what other files deploy.</summary>
+    /// <summary>The file configures components that other files deploy.</summary>
     Configures,
 
-    /// <summary>It tells how something is built or handed over; what runs stands elsewhere, or nowhere.</summary>
+    /// <summary>The file describes how software is built or published, but does not declare anything that runs.</summary>
     Mentions,
 }
 
-/// <summary>A format that this version does not read.</summary>
-/// <param name="Name">Name of the format, as its own documentation spells it.</param>
+/// <summary>Represents a manifest format that this version recognizes but does not read.</summary>
+/// <param name="Name">The name of the format, spelled as in its documentation.</param>
 internal sealed record UnreadFormat(string Name)
 {
-    /// <summary>What exactly is not read, where the name alone does not say it.</summary>
+    /// <summary>A more specific description for messages; null if the name of the format is enough.</summary>
     public string? What { get; init; }
 
     public UnreadRole Role { get; init; } = UnreadRole.Deploys;
 
-    /// <summary>True when the folders below belong to the unit as well: modules, stacks, the parts of a program.</summary>
+    /// <summary>True if files in subfolders, such as modules or stacks, belong to the same deployment unit.</summary>
     public bool IsTree { get; init; }
 
-    /// <summary>True when a folder is named even for one file of it.</summary>
+    /// <summary>True if the gap is reported on the folder even when the folder has only one file of this format.</summary>
     public bool IsFolder { get; init; }
 
-    /// <summary>True when a file of it that is no YAML is broken.</summary>
+    /// <summary>True if files of this format must be valid YAML, so that syntax errors are reported.</summary>
     public bool IsYaml { get; init; }
 
-    /// <summary>True for what starts a system on the machine of a developer, wherever a cluster is declared too.</summary>
+    /// <summary>True if the format is assumed to be for local development when the repository also declares a cluster.</summary>
     public bool IsLocal { get; init; }
 
     public static readonly UnreadFormat Terragrunt = new("Terragrunt") { IsTree = true, IsFolder = true };
@@ -82,15 +82,23 @@ internal sealed record UnreadFormat(string Name)
         Role = UnreadRole.Mentions,
     };
 
-    /// <summary>What is not read at a place.</summary>
-    /// <param name="at">The file, or the folder of several.</param>
-    /// <param name="files">How many files are meant.</param>
-    /// <param name="aside">Why they are no part of the system; null when they are.</param>
+    /// <summary>Creates the gap that reports files of this format as not read.</summary>
+    /// <param name="at">The location of the file, or of the folder if there are several files.</param>
+    /// <param name="files">The number of files that the gap covers.</param>
+    /// <param name="aside">The reason why the files are not part of the system; null if they are part of it.</param>
     public Gap ToGap(SourcePosition at, int files, string? aside = null)
     {
         var reason = $"not read by this version: {What ?? Name}" + (files > 1 ? $" ({files} files)" : "");
-        return aside is not null ? new Gap(at, $"{reason}; {aside}", GapKind.Note)
-            : Role == UnreadRole.Deploys ? new Gap(at, reason) { Deploys = Name, Files = files }
-            : new Gap(at, reason, Role == UnreadRole.Mentions ? GapKind.Note : GapKind.Unread);
+        if (aside is not null)
+        {
+            return new Gap(at, $"{reason}; {aside}", GapKind.Note);
+        }
+
+        return Role switch
+        {
+            UnreadRole.Deploys => new Gap(at, reason) { Deploys = Name, Files = files },
+            UnreadRole.Mentions => new Gap(at, reason, GapKind.Note),
+            _ => new Gap(at, reason, GapKind.Unread),
+        };
     }
 }

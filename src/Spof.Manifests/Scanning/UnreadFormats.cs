@@ -5,16 +5,17 @@ using Spof.Manifests.Proxies.Yarp;
 namespace Spof.Manifests.Scanning;
 
 /// <summary>
-/// Recognises manifests of formats that this version does not read, and proxy configurations that nothing read here uses, so that they
-/// are listed instead of passed over.
+/// Reports gaps for manifests in unsupported formats and for proxy configurations that no scanned container uses, so that
+/// these files are not skipped silently.
 /// </summary>
 internal static class UnreadFormats
 {
     private const string Yarp = "yarp";
 
-    /// <param name="unclaimed">Paths that no format claimed, in ordinal order.</param>
-    /// <param name="reading">The scan, which receives the gaps.</param>
-    /// <param name="manifestFolders">Folders that hold manifests that were read.</param>
+    /// <summary>Adds gaps for the files that no reader handled. Files inside Helm charts are skipped.</summary>
+    /// <param name="unclaimed">The paths that no format claimed, in ordinal order.</param>
+    /// <param name="reading">The scan that receives the gaps.</param>
+    /// <param name="manifestFolders">The folders that contain manifests that were read.</param>
     public static void AddGaps(IReadOnlyList<string> unclaimed, ManifestReading reading, IReadOnlySet<string> manifestFolders)
     {
         var files = reading.Files;
@@ -65,7 +66,7 @@ internal static class UnreadFormats
         }
         else if (ProxyOf(path, files) is { } proxy)
         {
-            // The settings of a gateway project belong to the system; a file of another proxy may be an example.
+            // YARP settings of a gateway project are part of the system. Another proxy's file may be only an example.
             var kind = proxy == Yarp && manifestFolders.Count > 0 ? GapKind.Unread : GapKind.Note;
             yield return new Gap(
                 new SourcePosition(path, 1),
@@ -79,20 +80,24 @@ internal static class UnreadFormats
         }
     }
 
-    private static Gap? CommandsOf(string path, FileSet files) =>
-        (ScriptCommands.IsScript(RootedPath.FileName(path)) || ScriptCommands.IsPipeline(path))
-        && files.Open(path) is { } file
-        && DeployCommands.GapForCommands(file) is { } gap
-            ? SideFolders.ReasonToLeaveOut(path) is null || gap.Kind == GapKind.Note
-                ? gap
-                : gap with
-                {
-                    Kind = GapKind.Note,
-                    Deploys = null,
-                }
-            : null;
+    private static Gap? CommandsOf(string path, FileSet files)
+    {
+        var mayContainCommands = ScriptCommands.IsScript(RootedPath.FileName(path)) || ScriptCommands.IsPipeline(path);
+        if (!mayContainCommands || files.Open(path) is not { } file || DeployCommands.GapForCommands(file) is not { } gap)
+        {
+            return null;
+        }
 
-    /// <summary>Why a YAML file that stands among manifests, or was meant to be one, could not be read as one.</summary>
+        return SideFolders.ReasonToLeaveOut(path) is null || gap.Kind == GapKind.Note
+            ? gap
+            : gap with
+            {
+                Kind = GapKind.Note,
+                Deploys = null,
+            };
+    }
+
+    /// <summary>Returns a gap for an invalid YAML file that resembles a manifest or is next to one; otherwise null.</summary>
     private static Gap? FaultOf(string path, FileSet files, IReadOnlySet<string> manifestFolders)
     {
         if (!FileNames.IsYaml(path) || files.Open(path) is not { } file)
@@ -103,11 +108,17 @@ internal static class UnreadFormats
         var mayBeObject =
             file.Text.Contains("kind:", StringComparison.Ordinal) && file.Text.Contains("spec:", StringComparison.Ordinal);
         var isAmongManifests = manifestFolders.Contains(file.Folder);
-        return (mayBeObject ? BrokenObjects.WithoutHeader(file) : null)
-            ?? (isAmongManifests && file.Yaml.Break is { } broken ? broken.ToGap() with { Kind = GapKind.Unread } : null);
+        if (mayBeObject && BrokenObjects.WithoutHeader(file) is { } missingHeaderGap)
+        {
+            return missingHeaderGap;
+        }
+
+        return isAmongManifests && file.Yaml.Break is { } broken ? broken.ToGap() with { Kind = GapKind.Unread } : null;
     }
 
-    /// <summary>The proxy whose configuration the file is; routes of YARP lie in the settings of a project.</summary>
+    /// <summary>
+    /// Returns the name of the proxy that the file configures, or null. YARP is configured in appsettings.json.
+    /// </summary>
     private static string? ProxyOf(string path, FileSet files)
     {
         var name = path.AsSpan(path.LastIndexOf('/') + 1);

@@ -2,10 +2,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
-/// <summary>The functions of lists and maps. Each item keeps its position, and what is not known of it. Null stands for "no such function".</summary>
+/// <summary>Implements the template functions for lists and maps. Each item keeps its position and its unknown state.</summary>
 internal sealed class CollectionFunctions(Budget budget)
 {
-    /// <summary>Those that do not look into the items.</summary>
+    /// <summary>Calls a function that does not inspect the contents of items. Returns null if no such function matches.</summary>
     public Value? Rearrange(string name, Value[] arguments) =>
         (name, arguments) switch
         {
@@ -13,7 +13,7 @@ internal sealed class CollectionFunctions(Budget budget)
             ("dict", _) => Value.MapOf(arguments.Chunk(2).Select(pair => (KeyOf(pair[0]), pair.ElementAtOrDefault(1) ?? ""))),
             ("index", [var from, .. var keys]) => keys.Aggregate(from, Index),
 
-            // Helmfile turns the arguments round.
+            // Helmfile takes the arguments in reverse order.
             ("get" or "getOrNil", [{ Text: { } path }, .. var fallback, { Map: not null } map]) => map.Find(path)
                 .Or(fallback.FirstOrDefault(Value.Null)),
             ("get", [var map, var key]) => (map.Entries.GetValueOrDefault(KeyOf(key)) ?? "").DependingOn(
@@ -37,7 +37,7 @@ internal sealed class CollectionFunctions(Budget budget)
                 : null,
         };
 
-    /// <summary>Those that walk through their arguments.</summary>
+    /// <summary>Calls a function that traverses its arguments recursively. Returns null if no such function matches.</summary>
     public Value? Restructure(string name, Value[] arguments) =>
         (name, arguments) switch
         {
@@ -57,7 +57,7 @@ internal sealed class CollectionFunctions(Budget budget)
                 Value.MapOf(("Error", "error converting YAML to JSON"))
             ),
 
-            // Helm puts its own in the place of Sprig's fromJson, which takes any kind of value, but leaves this one.
+            // Helm overrides Sprig's fromJson but not mustFromJson, which therefore still accepts any kind of value.
             ("mustFromJson", [var text]) => budget.Walk(
                 YamlConversion.Parse(text, budget, isHelm: true).FirstOrDefault(Value.Null)
             ),
@@ -120,7 +120,7 @@ internal sealed class CollectionFunctions(Budget budget)
         return map;
     }
 
-    /// <summary>Without overwriting, what is empty is filled all the same: also <c>false</c> and 0.</summary>
+    /// <summary>Merges one map into another. Empty values, including <c>false</c> and 0, are always overwritten.</summary>
     private Value Merge(Value into, Value from, bool overwrites, int depth = 0)
     {
         if (depth > Budget.MaxDepth)

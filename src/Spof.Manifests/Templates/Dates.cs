@@ -4,12 +4,12 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
-/// <summary>Sprig's functions of dates, on a machine whose zone is UTC. Null stands for "no such function", and for what takes the clock or the rules of another zone.</summary>
+/// <summary>Implements Sprig's date functions, assuming that the local time zone is UTC.</summary>
 internal static partial class Dates
 {
     private const string Day = "2006-01-02";
 
-    /// <summary>The parts of a layout of Go as .NET writes them.</summary>
+    /// <summary>Maps the elements of a Go time layout to .NET format specifiers.</summary>
     private static readonly Dictionary<string, string> Parts = new()
     {
         ["January"] = "MMMM",
@@ -46,6 +46,7 @@ internal static partial class Dates
         ("ns", 1e-9),
     ];
 
+    /// <summary>Calls a date function. Returns null if none matches, or if it needs the clock or another time zone.</summary>
     public static Value? Compute(string name, Value[] arguments) =>
         (name, arguments) switch
         {
@@ -99,65 +100,72 @@ internal static partial class Dates
         };
 
     /// <summary>Sprig treats any value other than a date or an integer as the current time.</summary>
-    private static DateTimeOffset? TimeOf(Value date) =>
-        date.Data is long seconds ? DateTimeOffset.FromUnixTimeSeconds(seconds)
-        : date["UnixMilli"].Data is long exact ? DateTimeOffset.FromUnixTimeMilliseconds(exact)
-        : null;
-
-    private static string Format(string layout, DateTimeOffset time) =>
-        Part()
-            .Replace(layout, match => match.Value switch
-                {
-                    var part when Parts.TryGetValue(part, out var format) => time.ToString(
-                        "''" + format,
-                        CultureInfo.InvariantCulture
-                    ),
-                    "pm" => time.Hour < 12 ? "am" : "pm",
-                    "_2" => $"{time.Day, 2}",
-                    "002" => $"{time.DayOfYear:000}",
-                    ['Z', ..] => "Z",
-                    ['-', .. var offset] => "+" + offset.Replace('7', '0'),
-                    [var mark, .. var digits]
-                        when $"{time.Millisecond:000}".PadRight(digits.Length, '0')[..digits.Length] is var fraction => digits[0]
-                    == '0'
-                        ? mark + fraction
-                        : (mark + fraction).TrimEnd('0').TrimEnd(mark),
-                    var other => other,
-                });
-
-    /// <summary>.NET would take a missing year from the clock.</summary>
-    private static DateTimeOffset? Parse(string layout, string text)
+    private static DateTimeOffset? TimeOf(Value date)
     {
-        var format = string.Concat(
-            Part()
-                .Split(layout)
-                .Select(
-                    (part, i) =>
-                        i % 2 == 0
-                            ? string.Concat(part.Select(c => "\\" + c))
-                            : Parts.GetValueOrDefault(part)
-                                ?? part[0] switch
-                                {
-                                    'Z' or '-' => "K",
-                                    '.' => ".FFFFFFF",
-                                    _ => "'?'",
-                                }
-                )
-        );
-        return
-            format.Contains("yy", StringComparison.Ordinal)
-            && DateTimeOffset.TryParseExact(
-                text,
-                format,
-                CultureInfo.InvariantCulture,
-                DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal,
-                out var time
-            )
-            ? time
-            : null;
+        if (date.Data is long seconds)
+        {
+            return DateTimeOffset.FromUnixTimeSeconds(seconds);
+        }
+
+        return date["UnixMilli"].Data is long milliseconds ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds) : null;
     }
 
-    /// <summary>0 for what is no duration of Go.</summary>
+    private static string Format(string layout, DateTimeOffset time) =>
+        Part().Replace(layout, match => FormatLayoutElement(match.Value, time));
+
+    private static string FormatLayoutElement(string element, DateTimeOffset time)
+    {
+        if (Parts.TryGetValue(element, out var format))
+        {
+            return time.ToString("''" + format, CultureInfo.InvariantCulture);
+        }
+
+        return element switch
+        {
+            "pm" => time.Hour < 12 ? "am" : "pm",
+            "_2" => $"{time.Day, 2}",
+            "002" => $"{time.DayOfYear:000}",
+            ['Z', ..] => "Z",
+            ['-', .. var offset] => "+" + offset.Replace('7', '0'),
+            [var separator, .. var digits] => FormatFractionalSeconds(separator, digits, time),
+            _ => element,
+        };
+    }
+
+    /// <summary>Formats fractional seconds. As in Go, ".000" keeps trailing zeros and ".999" removes them.</summary>
+    private static string FormatFractionalSeconds(char separator, string digits, DateTimeOffset time)
+    {
+        var fraction = separator + $"{time.Millisecond:000}".PadRight(digits.Length, '0')[..digits.Length];
+        return digits[0] == '0' ? fraction : fraction.TrimEnd('0').TrimEnd(separator);
+    }
+
+    /// <summary>Parses a date with a Go layout. Returns null if it has no year, because .NET would use the current one.</summary>
+    private static DateTimeOffset? Parse(string layout, string text)
+    {
+        // The split alternates between literal text and layout elements.
+        var pieces = Part().Split(layout);
+        var format = string.Concat(pieces.Select((piece, i) => i % 2 == 0 ? EscapeLiteral(piece) : GetParseSpecifier(piece)));
+        if (!format.Contains("yy", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        const DateTimeStyles Styles = DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal;
+        return DateTimeOffset.TryParseExact(text, format, CultureInfo.InvariantCulture, Styles, out var time) ? time : null;
+    }
+
+    private static string EscapeLiteral(string literal) => string.Concat(literal.Select(c => "\\" + c));
+
+    private static string GetParseSpecifier(string element) =>
+        Parts.GetValueOrDefault(element)
+        ?? element[0] switch
+        {
+            'Z' or '-' => "K",
+            '.' => ".FFFFFFF",
+            _ => "'?'",
+        };
+
+    /// <summary>Parses a Go duration such as "1h30m" into seconds. Returns 0 if the text is not a duration.</summary>
     private static double SecondsOf(string text)
     {
         var groups = Duration().Match(text).Groups;

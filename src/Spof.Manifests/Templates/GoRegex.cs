@@ -4,18 +4,18 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
-/// <summary>Regular expressions in the syntax of Go (RE2).</summary>
+/// <summary>Evaluates regular expressions that use Go (RE2) syntax.</summary>
 internal static partial class GoRegex
 {
     private const int MaxKept = 64;
     private const int StepsOfPattern = 10_000;
 
-    /// <summary>A search cannot count its steps or be canceled, and a large pattern is slow even in linear time.</summary>
+    /// <summary>Limits a search, which cannot count steps or be canceled. A large pattern is slow even in linear time.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     private static readonly ConcurrentDictionary<string, Regex> Kept = [];
 
-    private static readonly (string Go, string Own)[] Spellings =
+    private static readonly (string Go, string DotNet)[] Spellings =
     [
         ("(?P<", "(?<"),
         (@"\_", "_"),
@@ -34,8 +34,10 @@ internal static partial class GoRegex
         (@"\pN", @"\p{N}"),
     ];
 
-    /// <summary>As in Go, a search takes linear time. Making a pattern ready for that costs, so that the last ones are kept.</summary>
-    /// <exception cref="EvaluationException">It is none.</exception>
+    /// <summary>
+    /// Compiles a pattern that matches in linear time, as in Go. Compiling is expensive, so results are cached.
+    /// </summary>
+    /// <exception cref="EvaluationException">The pattern is invalid or not supported.</exception>
     public static Regex Parse(string pattern)
     {
         if (Kept.Count > MaxKept)
@@ -47,7 +49,7 @@ internal static partial class GoRegex
         {
             return Kept.GetOrAdd(pattern, go =>
                 new(
-                    Spellings.Aggregate(go, (text, s) => text.Replace(s.Go, s.Own, StringComparison.Ordinal)),
+                    Spellings.Aggregate(go, (text, s) => text.Replace(s.Go, s.DotNet, StringComparison.Ordinal)),
                     RegexOptions.NonBacktracking,
                     Timeout
                 )
@@ -59,17 +61,17 @@ internal static partial class GoRegex
         }
     }
 
-    /// <summary>Pays for a pattern and for one pass over a text with it, and returns the pattern.</summary>
-    /// <exception cref="EvaluationException">It is not a pattern, or the budget is used up.</exception>
+    /// <summary>Compiles a pattern, and charges the budget for compiling it and for one pass over the text.</summary>
+    /// <exception cref="EvaluationException">The pattern is invalid, or the budget is exhausted.</exception>
     public static Regex Prepare(string pattern, string text, Budget budget)
     {
-        // By what this unit has used, not by the cache, whose content depends on earlier scans.
+        // The cost depends on the patterns that this unit has used, not on the cache, whose content depends on earlier scans.
         var isNew = budget.Patterns.Add(pattern) || budget.Patterns.Count > MaxKept;
         budget.Spend((isNew ? StepsOfPattern : 0) + text.Length + 20);
         return Parse(pattern);
     }
 
-    /// <summary>Two stars pass folders wherever they stand, and braces list alternatives.</summary>
+    /// <summary>Compiles a glob. <c>**</c> matches across folders at any position, and braces list alternatives.</summary>
     public static Regex Glob(string pattern) =>
         Parse(
             "^"
@@ -94,7 +96,7 @@ internal static partial class GoRegex
                 + "$"
         );
 
-    /// <summary>Go passes over an empty match that touches the one before.</summary>
+    /// <summary>Enumerates matches. As in Go, an empty match directly after the previous match is skipped.</summary>
     public static IEnumerable<Match> Matches(Regex pattern, string text, Budget budget)
     {
         var end = -1;
@@ -108,7 +110,7 @@ internal static partial class GoRegex
         }
     }
 
-    /// <summary>What stands before, between and after the first so many matches.</summary>
+    /// <summary>Splits the text at its first <paramref name="matches"/> matches.</summary>
     public static IEnumerable<string> Between(Regex pattern, string text, int matches, Budget budget)
     {
         var start = 0;
@@ -121,7 +123,7 @@ internal static partial class GoRegex
         yield return text[start..];
     }
 
-    /// <summary>Pays for the longest text that the substitutions in a replacement can create, and then creates it.</summary>
+    /// <summary>Expands a replacement pattern, after charging the budget for the longest possible result.</summary>
     /// <param name="match">The match.</param>
     /// <param name="replacement">The replacement pattern.</param>
     /// <param name="text">The text that was searched.</param>
@@ -135,7 +137,7 @@ internal static partial class GoRegex
         return match.Result(replacement);
     }
 
-    /// <summary>The parts of a URL as they are written, named as Sprig names them.</summary>
+    /// <summary>Matches the parts of a URL without decoding them. The groups have the names that Sprig uses.</summary>
     [GeneratedRegex(
         @"^((?<scheme>[^:/?#]+):(?<opaque>[^/?#][^?#]*)?)?(//((?<userinfo>[^/@]*)@)?(?<host>(?<hostname>[^/:?#]*)[^/?#]*))?(?<path>[^?#]*)(\?(?<query>[^#]*))?(#(?<fragment>.*))?",
         RegexOptions.ExplicitCapture

@@ -4,10 +4,12 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
-/// <summary>Values as the libraries of Go write them: <c>fmt</c>, JSON and YAML. Templates compute with these texts, so that their form counts.</summary>
+/// <summary>
+/// Formats values as Go's <c>fmt</c>, JSON and YAML libraries do. The exact output matters because templates process it further.
+/// </summary>
 internal static partial class GoText
 {
-    /// <summary>The verb <c>%v</c>.</summary>
+    /// <summary>Formats a value as the <c>%v</c> verb does.</summary>
     public static string Print(Value value) =>
         value.Data switch
         {
@@ -22,6 +24,7 @@ internal static partial class GoText
             _ => value.Text!,
         };
 
+    /// <summary>Formats the arguments as <c>fmt.Sprintf</c> does.</summary>
     public static string Format(string format, Value[] arguments, Budget budget)
     {
         var next = 0;
@@ -30,13 +33,17 @@ internal static partial class GoText
             {
                 var (flags, verb) = (match.Groups["flags"].Value, match.Value[^1]);
                 next = Number("index") - 1 ?? next;
-                var piece =
-                    verb == '%' ? "%"
-                    : arguments.ElementAtOrDefault(next++) is { } value ? Format(verb, value, Number("precision"))
-                    : $"%!{verb}(MISSING)";
+                var piece = "%";
+                if (verb != '%')
+                {
+                    piece = arguments.ElementAtOrDefault(next++) is { } value
+                        ? Format(verb, value, Number("precision"))
+                        : $"%!{verb}(MISSING)";
+                }
                 var width = Number("width") ?? 0;
                 budget.SpendOnText(piece.Length + width);
-                return flags.Contains('-') ? piece.PadRight(width) : piece.PadLeft(width, flags.Contains('0') ? '0' : ' ');
+                var padding = flags.Contains('0') ? '0' : ' ';
+                return flags.Contains('-') ? piece.PadRight(width) : piece.PadLeft(width, padding);
 
                 int? Number(string group) =>
                     match.Groups[group] is { Success: true } found
@@ -48,8 +55,9 @@ internal static partial class GoText
             : $"{text}%!(EXTRA {string.Join(", ", arguments[next..].Select(Typed))})";
     }
 
-    /// <param name="text">The text.</param>
-    /// <param name="escapesMarkup">True as in JSON, where angle brackets and the ampersand are written as numbers.</param>
+    /// <summary>Encloses text in double quotes and escapes special characters.</summary>
+    /// <param name="text">The text to quote.</param>
+    /// <param name="escapesMarkup">True to write angle brackets and ampersands as Unicode escapes, as Go does in JSON.</param>
     public static string Quote(string text, bool escapesMarkup = false) =>
         '"'
         + Escaped()
@@ -63,9 +71,10 @@ internal static partial class GoText
                 })
         + '"';
 
-    /// <param name="value">The value.</param>
-    /// <param name="escapesMarkup">See <see cref="Quote"/>.</param>
-    /// <param name="margin">What begins each line, a line break first; null for one line.</param>
+    /// <summary>Serializes a value as JSON with sorted keys.</summary>
+    /// <param name="value">The value to serialize.</param>
+    /// <param name="escapesMarkup">True to write angle brackets and ampersands as Unicode escapes.</param>
+    /// <param name="margin">A line break followed by the current indentation; null to write a single line.</param>
     public static string ToJson(Value value, bool escapesMarkup = true, string? margin = null)
     {
         var inner = margin is null ? null : margin + "  ";
@@ -81,7 +90,7 @@ internal static partial class GoText
         string Join(IEnumerable<string> parts) => value.IsTrue() ? inner + string.Join("," + inner, parts) + margin : "";
     }
 
-    /// <summary>Each line knows the value that it shows. Long lines are not folded.</summary>
+    /// <summary>Serializes a value as YAML and records the source value of each line. Long lines are not folded.</summary>
     public static Value ToYaml(Value value)
     {
         var output = new RenderedText();
@@ -93,10 +102,8 @@ internal static partial class GoText
     {
         if (!IsNested(value))
         {
-            output.Write(
-                value.Data is string text ? YamlScalar(text, margin.Length == 1 ? "\n  " : margin) : ToJson(value),
-                value
-            );
+            var blockPrefix = margin.Length == 1 ? "\n  " : margin;
+            output.Write(value.Data is string text ? YamlScalar(text, blockPrefix) : ToJson(value), value);
             return;
         }
 
@@ -118,14 +125,23 @@ internal static partial class GoText
 
     private static bool IsNested(Value value) => value.Data is List<Value> { Count: > 0 } or ValueMap { Count: > 0 };
 
-    private static string YamlScalar(string text, string margin) =>
-        text.Contains('\n') && !NoBlock().IsMatch(text)
-            ? (text[0] is ' ' or '\n' ? "|2" : "|")
-                + (text[^1] == '\n' ? "" : "-")
-                + string.Concat(text.TrimEnd('\n').Split('\n').Select(line => line.Length == 0 ? "\n" : margin + line))
-        : text.Any(char.IsControl) || YamlConversion.Resolve(text, isHelm: true) is not string ? Quote(text)
-        : NotPlain().IsMatch(text) ? $"'{text.Replace("'", "''", StringComparison.Ordinal)}'"
-        : text;
+    private static string YamlScalar(string text, string margin)
+    {
+        if (text.Contains('\n') && !NoBlock().IsMatch(text))
+        {
+            var header = text[0] is ' ' or '\n' ? "|2" : "|";
+            var chompingIndicator = text[^1] == '\n' ? "" : "-";
+            var lines = text.TrimEnd('\n').Split('\n').Select(line => line.Length == 0 ? "\n" : margin + line);
+            return header + chompingIndicator + string.Concat(lines);
+        }
+
+        if (text.Any(char.IsControl) || YamlConversion.Resolve(text, isHelm: true) is not string)
+        {
+            return Quote(text);
+        }
+
+        return NotPlain().IsMatch(text) ? $"'{text.Replace("'", "''", StringComparison.Ordinal)}'" : text;
+    }
 
     private static string Format(char verb, Value value, int? precision) =>
         (verb, value.Data) switch

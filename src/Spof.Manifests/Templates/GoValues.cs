@@ -3,16 +3,16 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
-/// <summary>Values as Go and Sprig see them.</summary>
+/// <summary>Provides the truthiness, conversions and type names that Go and Sprig apply to values.</summary>
 internal static class GoValues
 {
     public static bool IsTrue(this Value value) =>
         value.Data is not (null or false or 0L or 0.0 or "" or List<Value> { Count: 0 } or ValueMap { Count: 0 });
 
-    /// <summary>What a function that takes a text makes of it.</summary>
+    /// <summary>Converts a value for a function that takes a string. Null becomes the empty string.</summary>
     public static string AsText(this Value value) => value.IsNull ? "" : GoText.Print(value);
 
-    /// <summary>0 for what is no number.</summary>
+    /// <summary>Converts a value to an integer. Returns 0 if it is not a number.</summary>
     public static long AsInteger(this Value value) =>
         value.Data switch
         {
@@ -23,10 +23,15 @@ internal static class GoValues
 
     public static int AsCount(this Value value) => checked((int)value.AsInteger());
 
-    public static double AsFloat(this Value value) =>
-        value.Data is true ? 1
-        : double.TryParse(value.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number
-        : 0;
+    public static double AsFloat(this Value value)
+    {
+        if (value.Data is true)
+        {
+            return 1;
+        }
+
+        return double.TryParse(value.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    }
 
     public static string Kind(this Value value) =>
         value.Data switch

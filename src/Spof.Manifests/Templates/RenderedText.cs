@@ -3,7 +3,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
-/// <summary>Text while it is made, with the origin of each line: the first place that wrote more than spaces into it, and the last value.</summary>
+/// <summary>
+/// Builds the output of a template and tracks the origin of each line: the first template location that wrote non-whitespace
+/// text to the line, and the last value written to it.
+/// </summary>
 internal sealed class RenderedText
 {
     private readonly StringBuilder _text = new();
@@ -11,8 +14,9 @@ internal sealed class RenderedText
     private SourcePosition? _lastValue;
     private Doubt? _unknown;
 
-    /// <param name="text">What is written.</param>
-    /// <param name="originOf">Origin of a line of it, counted from 0.</param>
+    /// <summary>Appends text and records the origin of its lines.</summary>
+    /// <param name="text">The text to append.</param>
+    /// <param name="originOf">Returns the origin of a line of the text, given its zero-based index.</param>
     public void Write(string text, Func<int, LineOrigin> originOf)
     {
         _text.Append(text);
@@ -35,7 +39,7 @@ internal sealed class RenderedText
         }
     }
 
-    /// <summary>Writes the text of a value.</summary>
+    /// <summary>Appends the text of a value. The position and the unknown reason apply to lines that lack their own.</summary>
     public void Write(string text, Value value, SourcePosition? at = null, Doubt? around = null) =>
         Write(text, number =>
             value.Lines is { } lines && lines[Math.Min(number, lines.Count - 1)] is var own

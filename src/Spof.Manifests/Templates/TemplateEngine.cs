@@ -4,21 +4,25 @@ using Spof.Text;
 namespace Spof.Manifests.Templates;
 
 /// <summary>
-/// Runs templates as Helm does. A condition that is not known goes the way of its stand-in, and what is written or set on that way is not known either.
-/// Where Go refuses a value for its type alone, it is converted.
+/// Executes Go templates as Helm does. A condition on an unknown value takes the branch that its placeholder selects, and
+/// everything that the branch writes or assigns is marked as unknown. A value that Go would reject only because of its type is
+/// converted instead.
 /// </summary>
 internal sealed class TemplateEngine(Budget budget)
 {
-    /// <summary>What Go writes for nothing, and Helm takes out at the very end.</summary>
+    /// <summary>The text that Go writes for a nil value. Helm removes it from the final output.</summary>
     private const string NoValue = "<no value>";
 
-    /// <summary>Counts the expressions of all templates that include each other.</summary>
+    /// <summary>The limit on nested expressions, counted across all templates that include each other.</summary>
     private const int MaxExpressionDepth = 10 * Budget.MaxDepth;
 
     private const int VariablesAStep = 16;
 
-    /// <summary>How the messages begin that go on with words of the template, and what is said in their place of a text that is a value.</summary>
-    private static readonly (string Start, string Told)[] Faults =
+    /// <summary>
+    /// The prefixes of error messages that can quote the template, each with a replacement that quotes nothing. The
+    /// replacement is used when the template text came from a value.
+    /// </summary>
+    private static readonly (string Prefix, string Replacement)[] Faults =
     [
         ("undefined function", "uses an undefined function"),
         ("undefined variable", "uses an undefined variable"),
@@ -33,7 +37,9 @@ internal sealed class TemplateEngine(Budget budget)
 
     private readonly Dictionary<string, List<Statement>> _templates = [];
 
-    /// <summary>The templates that <c>tpl</c> has made of values. A password may hold two braces, so that no message quotes them.</summary>
+    /// <summary>
+    /// The templates that <c>tpl</c> parsed from values. Messages never quote them: a password may contain "{{".
+    /// </summary>
     private readonly HashSet<List<Statement>> _ofValues = [];
 
     private readonly TemplateFunctions _functions = new(budget);
@@ -43,16 +49,19 @@ internal sealed class TemplateEngine(Budget budget)
     private bool _isInValue;
     private bool _isInSecret;
 
-    /// <summary>The statement that is run.</summary>
+    /// <summary>The position of the statement that is being executed.</summary>
     public SourcePosition At { get; private set; } = new("", 1);
 
-    /// <summary>The conditions that were not known.</summary>
+    /// <summary>The conditions that depended on an unknown value, by position.</summary>
     public Dictionary<SourcePosition, Doubt> OpenConditions { get; } = [];
 
-    /// <summary>Values that are required and missing. A pipeline often gives them, so that the template goes on without knowing them.</summary>
+    /// <summary>
+    /// The messages of <c>required</c> calls whose value is missing, by position. A deployment pipeline often supplies such
+    /// values, so rendering continues with an unknown value.
+    /// </summary>
     public Dictionary<SourcePosition, string> Missing { get; } = [];
 
-    /// <summary>A later definition replaces an earlier one, unless it is empty.</summary>
+    /// <summary>Registers named templates. A later definition replaces an earlier one, unless the later one is empty.</summary>
     public void Define(Dictionary<string, List<Statement>> templates)
     {
         foreach (var (name, body) in templates.Where(t => t.Value.Count > 0 || !_templates.ContainsKey(t.Key)))
@@ -61,15 +70,15 @@ internal sealed class TemplateEngine(Budget budget)
         }
     }
 
-    /// <summary>The text that a defined template makes.</summary>
-    /// <exception cref="EvaluationException">It fails, or passes a limit.</exception>
+    /// <summary>Renders a named template.</summary>
     /// <param name="name">The name of the template.</param>
-    /// <param name="data">Its context.</param>
-    /// <param name="isSecret">True if it renders a Secret. No message then quotes it, or a template that it includes.</param>
+    /// <param name="data">The initial value of dot.</param>
+    /// <param name="isSecret">True if it renders a Secret. Messages then quote neither it nor the templates it includes.</param>
+    /// <exception cref="EvaluationException">The template fails or exceeds a limit.</exception>
     public Value Render(string name, Value data, bool isSecret = false) => Guarded(() => Include(name, data), isSecret);
 
-    /// <summary>The same of a text that is a template.</summary>
-    /// <exception cref="EvaluationException">It fails, or passes a limit.</exception>
+    /// <summary>Parses a string as a template and renders it.</summary>
+    /// <exception cref="EvaluationException">The template fails or exceeds a limit.</exception>
     public Value RenderText(Value text, Value data) => Guarded(() => Expand(text, data));
 
     private static Value WithoutNoValue(Value text) =>
@@ -88,7 +97,7 @@ internal sealed class TemplateEngine(Budget budget)
         catch (EvaluationException failure) when (_isInValue && !failure.IsFinal)
         {
             throw new EvaluationException(
-                $"error calling tpl: its text {Faults.First(f => failure.Message.StartsWith(f.Start, StringComparison.Ordinal)).Told}",
+                $"error calling tpl: its text {Faults.First(f => failure.Message.StartsWith(f.Prefix, StringComparison.Ordinal)).Replacement}",
                 failure.At ?? At
             );
         }
@@ -110,36 +119,28 @@ internal sealed class TemplateEngine(Budget budget)
         }
 
         budget.Spend(text.Text.Length / 4);
-        var parsed = TemplateParser.Parse(
-            "",
-            text.Text,
-            text is { Lines: null, At: { } at } ? at with { Line = at.Line + (text.IsBlock ? 1 : 0) } : At
-        );
+        var contentLineOffset = text.IsBlock ? 1 : 0;
+        var start = text is { Lines: null, At: { } at } ? at with { Line = at.Line + contentLineOffset } : At;
+        var parsed = TemplateParser.Parse("", text.Text, start);
         Define(parsed);
         _ofValues.UnionWith(parsed.Values.Where(_ => isValue));
-        var made = WithoutNoValue(Run(parsed[""], data));
-        return text.Lines is not { } lines
-            ? made.Unknown is null && text.Unknown is not null
-                ? text with
-                {
-                    Data = made.Data,
-                }
-                : made
-            : made with
-            {
-                Unknown = made.Unknown ?? text.Unknown,
-                Lines =
-                [
-                    .. made.Lines!.Select(l =>
-                        lines[Math.Clamp((l.At?.Line ?? 0) - At.Line, 0, lines.Count - 1)] is var own
-                            ? own with
-                            {
-                                Unknown = own.Unknown ?? l.Unknown,
-                            }
-                            : l
-                    ),
-                ],
-            };
+        var rendered = WithoutNoValue(Run(parsed[""], data));
+        if (text.Lines is not { } sourceLines)
+        {
+            return rendered.Unknown is null && text.Unknown is not null ? text with { Data = rendered.Data } : rendered;
+        }
+
+        return rendered with
+        {
+            Unknown = rendered.Unknown ?? text.Unknown,
+            Lines = [.. rendered.Lines!.Select(MapToSourceLine)],
+        };
+
+        LineOrigin MapToSourceLine(LineOrigin line)
+        {
+            var source = sourceLines[Math.Clamp((line.At?.Line ?? 0) - At.Line, 0, sourceLines.Count - 1)];
+            return source with { Unknown = source.Unknown ?? line.Unknown };
+        }
     }
 
     private Value Run(List<Statement> body, Value data)
@@ -152,7 +153,7 @@ internal sealed class TemplateEngine(Budget budget)
         return frame.Output.ToValue();
     }
 
-    /// <summary>The jump that ends the statements early; null where none does.</summary>
+    /// <summary>Executes statements. Returns the <c>break</c> or <c>continue</c> that ended them early, or null.</summary>
     private Statement.Jump? Execute(List<Statement> statements, Value dot, Frame frame)
     {
         foreach (var statement in statements)
@@ -196,13 +197,18 @@ internal sealed class TemplateEngine(Budget budget)
             DoubtWhatMayChange(control, frame);
         }
 
-        var jump =
-            !value.IsTrue() ? Execute(control.Otherwise, dot, frame)
-            : control.Keyword != "range" ? Execute(control.Body, control.Keyword == "with" ? value : dot, frame)
-            : null;
-        if (control.Keyword == "range" && value.IsTrue())
+        Statement.Jump? jump = null;
+        if (!value.IsTrue())
+        {
+            jump = Execute(control.Otherwise, dot, frame);
+        }
+        else if (control.Keyword == "range")
         {
             Loop(control, value, frame);
+        }
+        else
+        {
+            jump = Execute(control.Body, control.Keyword == "with" ? value : dot, frame);
         }
 
         frame.KeepVariables(variables);
@@ -210,7 +216,9 @@ internal sealed class TemplateEngine(Budget budget)
         return jump;
     }
 
-    /// <summary>The way that is not taken might have set a variable, or have written into the line that is begun.</summary>
+    /// <summary>
+    /// Marks as unknown the variables that either branch assigns, and the current line if the body continues it.
+    /// </summary>
     private void DoubtWhatMayChange(Statement.Control control, Frame frame)
     {
         foreach (var statement in control.Body.Concat(control.Otherwise))
@@ -238,7 +246,10 @@ internal sealed class TemplateEngine(Budget budget)
         }
     }
 
-    /// <summary>A text that is not known in some of its lines, or that is random, is not empty all the same.</summary>
+    /// <summary>
+    /// Returns the reason why a value's truthiness is unknown, or null. Generated text and text with at least one known line
+    /// are known to be non-empty.
+    /// </summary>
     private static Doubt? DoubtOfTruth(Value value) =>
         value.Unknown == TemplateFunctions.Generated || value.Lines?.Any(l => l is { At: not null, Unknown: null }) == true
             ? null
@@ -319,7 +330,7 @@ internal sealed class TemplateEngine(Budget budget)
     private Value[] EvaluateAll(Expression[] expressions, Value dot, Frame frame) =>
         Array.ConvertAll(expressions, e => Evaluate(e, dot, frame));
 
-    /// <summary>An operand that is known and decides, decides whatever those before it are.</summary>
+    /// <summary>Evaluates <c>and</c> or <c>or</c>. A known Boolean that decides the result overrides earlier unknowns.</summary>
     private Value ShortCircuit(Expression.Call logic, Value dot, Frame frame)
     {
         var (value, doubt) = (Value.Null, default(Doubt));
@@ -388,7 +399,7 @@ internal sealed class TemplateEngine(Budget budget)
 
     private string Quote(string word) => _isInSecret ? Redaction.Mask : word;
 
-    /// <summary>Of a message only what the template itself spells out: a value in it may be a secret.</summary>
+    /// <summary>Returns only the literal text of a message expression, because its computed parts may contain secrets.</summary>
     private string Shown(Expression message) =>
         message switch
         {
@@ -401,7 +412,7 @@ internal sealed class TemplateEngine(Budget budget)
             _ => "(a computed string)",
         };
 
-    /// <summary>What one run of a template writes, and its variables, innermost last.</summary>
+    /// <summary>Holds the output and the variables of one template invocation. The innermost variable is last.</summary>
     private sealed record Frame(RenderedText Output, List<(string Name, Value Value)> Variables, Budget Budget)
     {
         public Value this[string name]

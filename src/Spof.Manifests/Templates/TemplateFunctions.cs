@@ -3,7 +3,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
-/// <summary>The functions of Go's templates, of Sprig and of Helm. What depends on a cluster, the clock or chance is not known.</summary>
+/// <summary>
+/// Implements the functions of Go templates, Sprig and Helm. Results that depend on the cluster, the clock or randomness are
+/// marked as unknown.
+/// </summary>
 internal sealed class TemplateFunctions(Budget budget)
 {
     private readonly TextFunctions _texts = new(budget);
@@ -11,13 +14,16 @@ internal sealed class TemplateFunctions(Budget budget)
 
     public static Doubt Generated { get; } = new("it is generated when the chart is installed");
 
-    /// <exception cref="EvaluationException">There is no such function of so many arguments, or a limit is passed.</exception>
+    /// <summary>Calls the template function with the given name.</summary>
+    /// <exception cref="EvaluationException">No function has this name and argument count, or a limit is exceeded.</exception>
     public Value Call(string name, Value[] arguments)
     {
-        name =
-            name == "must_date_modify" ? "dateModify"
-            : name is ['m', 'u', 's', 't', var first, .. var rest] and not "mustFromJson" ? char.ToLowerInvariant(first) + rest
-            : name;
+        name = name switch
+        {
+            "must_date_modify" => "dateModify",
+            ['m', 'u', 's', 't', var first, .. var rest] and not "mustFromJson" => char.ToLowerInvariant(first) + rest,
+            _ => name,
+        };
         if ((Choose(name, arguments) ?? _collections.Rearrange(name, arguments)) is { } taken)
         {
             return taken;
@@ -43,11 +49,12 @@ internal sealed class TemplateFunctions(Budget budget)
                 arguments
             );
 
-        // A function whose result can be many times longer than its arguments has also paid in advance.
+        // Functions whose result can be much longer than their arguments have also charged the budget in advance.
         budget.SpendOnText((result.Data as string)?.Length ?? 0);
         return result;
     }
 
+    /// <summary>Gives a result the first unknown reason and the last source position among its arguments.</summary>
     private static Value Derived(Value result, Value[] arguments) =>
         result.DependingOn(DoubtIn(arguments)) with
         {
@@ -67,18 +74,24 @@ internal sealed class TemplateFunctions(Budget budget)
             )
             .FirstOrDefault(d => d is not null);
 
-    /// <summary>One of the arguments, which is known whatever those are that do not decide.</summary>
+    /// <summary>
+    /// Calls a function that returns one of its arguments. Only the deciding arguments make the result unknown.
+    /// </summary>
     private static Value? Choose(string name, Value[] arguments) =>
         (name, arguments) switch
         {
             ("default", [var fallback]) => fallback,
             ("default", [var fallback, var given, ..]) => FirstTrue([given], fallback),
             ("coalesce", _) => FirstTrue(arguments, Value.Null),
-            ("ternary", [var yes, var no, var condition]) => (condition.IsTrue() ? yes : no).DependingOn(
-                Equals(yes.Data, no.Data) ? null : condition.Unknown
-            ),
+            ("ternary", [var whenTrue, var whenFalse, var condition]) => EvaluateTernary(whenTrue, whenFalse, condition),
             _ => null,
         };
+
+    private static Value EvaluateTernary(Value whenTrue, Value whenFalse, Value condition)
+    {
+        var selected = condition.IsTrue() ? whenTrue : whenFalse;
+        return Equals(whenTrue.Data, whenFalse.Data) ? selected : selected.DependingOn(condition.Unknown);
+    }
 
     private static Value FirstTrue(Value[] values, Value otherwise)
     {
@@ -87,7 +100,7 @@ internal sealed class TemplateFunctions(Budget budget)
         return values.TakeWhile(v => !v.IsTrue()).Aggregate(chosen, (value, passed) => value.DependingOn(passed.Unknown));
     }
 
-    /// <summary>What does not look into lists and maps.</summary>
+    /// <summary>Calls a function that tests or describes values without traversing their contents.</summary>
     private static Value? Inspect(string name, Value[] arguments) =>
         (name, arguments) switch
         {
@@ -98,11 +111,21 @@ internal sealed class TemplateFunctions(Budget budget)
             ("hasKey", [var map, { Text: var key }]) => map.Entries.ContainsKey(key ?? ""),
             ("kindOf", [var value]) => value.Kind(),
             ("typeOf", [var value]) => value.TypeName(),
-            ("kindIs" or "typeIs" or "typeIsLike", [{ Text: var type }, var value]) => (type == "int" ? "int64" : type)
-                == (name == "kindIs" ? value.Kind() : value.TypeName()),
+            ("kindIs" or "typeIs" or "typeIsLike", [{ Text: var type }, var value]) => IsOfType(
+                value,
+                type,
+                compareKind: name == "kindIs"
+            ),
             _ => default(Value),
         };
 
+    private static bool IsOfType(Value value, string? type, bool compareKind)
+    {
+        var expected = type == "int" ? "int64" : type;
+        return expected == (compareKind ? value.Kind() : value.TypeName());
+    }
+
+    /// <summary>Returns an unknown value for a function whose result is determined at install time; otherwise null.</summary>
     private static Value? NotKnown(string name) =>
         name switch
         {
@@ -169,10 +192,16 @@ internal sealed class TemplateFunctions(Budget budget)
                 step.FirstOrDefault()?.AsCount(),
                 last.AsCount()
             ),
-            ("duration", [var seconds]) when seconds.AsInteger() is var s =>
-                $"{(s >= 3600 ? $"{s / 3600}h" : "")}{(s >= 60 ? $"{s / 60 % 60}m" : "")}{s % 60}s",
+            ("duration", [var seconds]) => FormatDuration(seconds.AsInteger()),
             _ => default(Value),
         };
+
+    private static string FormatDuration(long seconds)
+    {
+        var hours = seconds >= 3600 ? $"{seconds / 3600}h" : "";
+        var minutes = seconds >= 60 ? $"{seconds / 60 % 60}m" : "";
+        return $"{hours}{minutes}{seconds % 60}s";
+    }
 
     private static T Apply<T>(string operation, T a, T b)
         where T : System.Numerics.INumber<T> =>

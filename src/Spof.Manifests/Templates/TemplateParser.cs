@@ -4,7 +4,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
-/// <summary>Reads the template language of Go.</summary>
+/// <summary>Parses Go's <c>text/template</c> language.</summary>
 internal sealed class TemplateParser
 {
     private static readonly char[] Spaces = [' ', '\t', '\r', '\n'];
@@ -24,8 +24,8 @@ internal sealed class TemplateParser
 
     private bool IsAtClose => Rest is ['}', '}', ..] or ['-', '}', '}', ..];
 
-    /// <summary>The templates that a text defines, and under the given name the text itself.</summary>
-    /// <exception cref="EvaluationException">It is no template.</exception>
+    /// <summary>Returns the templates that the text defines, plus the text itself under the given name.</summary>
+    /// <exception cref="EvaluationException">The text is not a valid template.</exception>
     public static Dictionary<string, List<Statement>> Parse(string name, string text, SourcePosition start)
     {
         var parser = new TemplateParser(text, start);
@@ -42,7 +42,7 @@ internal sealed class TemplateParser
 
     private EvaluationException Error(string message) => new("parse error: " + message, Here());
 
-    /// <summary>Statements up to the word <c>end</c> or <c>else</c>, or to the end of the text.</summary>
+    /// <summary>Reads statements up to an <c>end</c> or <c>else</c> keyword, or to the end of the text.</summary>
     private List<Statement> ReadUntil(out string? end)
     {
         var statements = new List<Statement>();
@@ -71,21 +71,24 @@ internal sealed class TemplateParser
         return statements;
     }
 
-    /// <summary>False at the end of the text; else the action behind it is opened.</summary>
+    /// <summary>Reads literal text and the opening delimiter of the next action. Returns false at the end of the text.</summary>
     private bool ReadText(List<Statement> statements)
     {
         var length = Rest.IndexOf("{{");
         var trims = length >= 0 && Rest[length..] is [_, _, '-', ' ' or '\t' or '\r' or '\n', ..];
-        var content =
-            length < 0 ? Rest
-            : trims ? Rest[..length].TrimEnd(Spaces)
-            : Rest[..length];
+        var content = length < 0 ? Rest : Rest[..length];
+        if (trims)
+        {
+            content = content.TrimEnd(Spaces);
+        }
+
         if (!content.IsEmpty)
         {
             statements.Add(new Statement.Text(Here(), content.ToString()));
         }
 
-        _at = length < 0 ? _text.Length : _at + length + (trims ? 3 : 2);
+        var delimiterLength = trims ? 3 : 2;
+        _at = length < 0 ? _text.Length : _at + length + delimiterLength;
         return length >= 0;
     }
 
@@ -185,13 +188,10 @@ internal sealed class TemplateParser
         while (!EndsCommand())
         {
             var operand = ReadTerm();
-            for (
-                ;
-                Rest is ['.', var first, ..] && (char.IsLetter(first) || first == '_');
-                operand = new Expression.Call(operand, Word(), [])
-            )
+            while (Rest is ['.', var first, ..] && (char.IsLetter(first) || first == '_'))
             {
                 _at++;
+                operand = new Expression.Call(operand, Word(), []);
             }
 
             operands.Add(operand);
@@ -206,7 +206,7 @@ internal sealed class TemplateParser
                 Arguments = piped is null ? [.. arguments] : [.. arguments, piped],
             },
 
-            // Go refuses it only where it is reached.
+            // Go reports this error only when the command is executed.
             _ => new Expression.Call(null, "fail", [new Expression.Literal("can't give argument to non-function")]),
         };
     }
@@ -230,16 +230,7 @@ internal sealed class TemplateParser
                 _at += char.IsLetter(second) || second == '_' ? 0 : 1;
                 return new Expression.Dot();
             case '-' or '+' or '.' or (>= '0' and <= '9'):
-                var number = Word(also: "+-.");
-                return new Expression.Literal(
-                    YamlConversion.ParseInteger(number) is { } whole ? (Value)whole
-                    : double.TryParse(number, CultureInfo.InvariantCulture, out var real) ? real
-                    : number.Split('p') is [['0', 'x', ..] digits, var power]
-                    && YamlConversion.ParseInteger(digits) is { } factor
-                    && int.TryParse(power, CultureInfo.InvariantCulture, out var exponent)
-                        ? Math.ScaleB(factor, exponent)
-                    : throw Error("bad number syntax")
-                );
+                return new Expression.Literal(ParseNumber(Word(also: "+-.")));
             default:
                 return Word() switch
                 {
@@ -249,6 +240,31 @@ internal sealed class TemplateParser
                     var name => new Expression.Call(null, name, []),
                 };
         }
+    }
+
+    private Value ParseNumber(string number)
+    {
+        if (YamlConversion.ParseInteger(number) is { } integer)
+        {
+            return integer;
+        }
+
+        if (double.TryParse(number, CultureInfo.InvariantCulture, out var real))
+        {
+            return real;
+        }
+
+        // A hexadecimal floating-point literal, such as 0x1p-2.
+        if (
+            number.Split('p') is [['0', 'x', ..] digits, var power]
+            && YamlConversion.ParseInteger(digits) is { } mantissa
+            && int.TryParse(power, CultureInfo.InvariantCulture, out var exponent)
+        )
+        {
+            return Math.ScaleB(mantissa, exponent);
+        }
+
+        throw Error("bad number syntax");
     }
 
     private string Quoted()

@@ -7,13 +7,13 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
-/// <summary>The functions of texts. Null stands for "no such function".</summary>
+/// <summary>Implements the template functions for strings. The dispatch methods return null if no function matches.</summary>
 internal sealed class TextFunctions(Budget budget)
 {
     private const StringComparison Exactly = StringComparison.Ordinal;
     private const string Base32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
-    /// <summary>Those after which each line still comes from where it came from.</summary>
+    /// <summary>Calls a function that preserves the origin of each line, such as <c>indent</c> or <c>trim</c>.</summary>
     public Value? Reshape(string name, Value[] arguments) =>
         (name, arguments) switch
         {
@@ -43,11 +43,7 @@ internal sealed class TextFunctions(Budget budget)
         (name, arguments) switch
         {
             ("printf", [var format, .. var values]) => GoText.Format(format.AsText(), values, budget),
-            ("print", _) => string.Concat(
-                arguments.Select(
-                    (a, i) => (i > 0 && a.Data is not string && arguments[i - 1].Data is not string ? " " : "") + GoText.Print(a)
-                )
-            ),
+            ("print", _) => PrintOperands(arguments),
             ("println", _) => string.Join(' ', arguments.Select(GoText.Print)) + "\n",
             ("cat", _) => string.Join(' ', Texts(arguments)),
             ("quote", _) => string.Join(' ', Texts(arguments).Select(text => GoText.Quote(PayForCharacters(name, text)))),
@@ -63,15 +59,9 @@ internal sealed class TextFunctions(Budget budget)
             ("urlJoin", [var url]) =>
                 $"{Part(url["scheme"], "", "://")}{Part(url["userinfo"], "", "@")}{url["host"].Text}{url["path"].Text}{Part(url["query"], "?", "")}{Part(url["fragment"], "#", "")}",
             ("trunc" or "repeat" or "abbrev" or "wrap", [var count, var text]) => OfCount(name, count.AsCount(), text.AsText()),
-            ("abbrevboth", [var left, var width, var value])
-                when value.AsText() is var text && Math.Min(left.AsCount(), text.Length - width.AsCount() + 3) is var start =>
-                start > 4
-                    ? "..." + OfCount("abbrev", width.AsCount() - 3, text[start..])
-                    : OfCount("abbrev", width.AsCount(), text),
+            ("abbrevboth", [var left, var width, var text]) => AbbreviateBothEnds(text.AsText(), left.AsCount(), width.AsCount()),
             ("wrapWith", [var width, var end, var text]) => Wrap(width.AsCount(), end.AsText(), text.AsText()),
-            ("substr", [var start, var end, var value]) when value.AsText() is var text => text[
-                Math.Max(0, start.AsCount())..(end.AsCount() is >= 0 and var last && last < text.Length ? last : text.Length)
-            ],
+            ("substr", [var start, var end, var text]) => GetSubstring(text.AsText(), start.AsCount(), end.AsCount()),
             ("plural", [var one, var many, var count]) => count.AsInteger() == 1 ? one : many,
             ("splitn", [var separator, var count, var text]) => Numbered(
                 Split(separator.AsText(), text.AsText(), count.AsCount())
@@ -87,6 +77,27 @@ internal sealed class TextFunctions(Budget budget)
             (_, [var part, var text]) => OfPart(name, part.AsText(), text.AsText()),
             _ => null,
         };
+
+    /// <summary>Concatenates values as <c>fmt.Sprint</c> does, with a space between two operands that are not strings.</summary>
+    private static string PrintOperands(Value[] operands) =>
+        string.Concat(
+            operands.Select(
+                (operand, i) =>
+                {
+                    var needsSpace = i > 0 && operand.Data is not string && operands[i - 1].Data is not string;
+                    return (needsSpace ? " " : "") + GoText.Print(operand);
+                }
+            )
+        );
+
+    private string AbbreviateBothEnds(string text, int left, int width)
+    {
+        var start = Math.Min(left, text.Length - width + 3);
+        return start > 4 ? "..." + OfCount("abbrev", width - 3, text[start..]) : OfCount("abbrev", width, text);
+    }
+
+    private static string GetSubstring(string text, int start, int end) =>
+        text[Math.Max(0, start)..(end >= 0 && end < text.Length ? end : text.Length)];
 
     private static Value? OfText(string name, string text) =>
         name switch
@@ -155,15 +166,26 @@ internal sealed class TextFunctions(Budget budget)
             _ => default(Value),
         };
 
+    /// <summary>Calls <c>repeat</c>, <c>wrap</c>, <c>abbrev</c> or <c>trunc</c>, which take a number and a string.</summary>
     private string OfCount(string name, int count, string text) =>
         name switch
         {
             "repeat" => new StringBuilder().Insert(0, Repeatable(text, count), count).ToString(),
             "wrap" => Wrap(count, "\n", text),
-            _ when text.Length <= Math.Abs(count) => text,
-            "abbrev" => count < 4 ? text : text[..(count - 3)] + "...",
-            _ => count < 0 ? text[^-count..] : text[..count],
+            "abbrev" => text.Length <= Math.Abs(count) || count < 4 ? text : text[..(count - 3)] + "...",
+            _ => Truncate(text, count),
         };
+
+    /// <summary>Keeps the first characters of the text, or the last ones if the count is negative.</summary>
+    private static string Truncate(string text, int count)
+    {
+        if (text.Length <= Math.Abs(count))
+        {
+            return text;
+        }
+
+        return count < 0 ? text[^-count..] : text[..count];
+    }
 
     private Value? Search(string name, Regex pattern, string text, Value[] more) =>
         (name, more) switch
@@ -174,32 +196,34 @@ internal sealed class TextFunctions(Budget budget)
                 GoRegex.Matches(pattern, text, budget).Take(AllIfNegative(most.AsCount())).Select(m => m.Value)
             ),
             ("regexSplit", [var most]) => Value.ListOf(GoRegex.Between(pattern, text, AllIfNegative(most.AsCount()) - 1, budget)),
-            ("regexReplaceAll" or "regexReplaceAllLiteral", [var with]) => string.Concat(
-                GoRegex
-                    .Between(pattern, text, int.MaxValue, budget)
-                    .Zip(
-                        GoRegex
-                            .Matches(pattern, text, budget)
-                            .Select(m =>
-                                name == "regexReplaceAll"
-                                    ? GoRegex.Substitute(m, with.AsText(), text, budget)
-                                    : Repeatable(with.AsText(), 1)
-                            )
-                            .Append(""),
-                        string.Concat
-                    )
+            ("regexReplaceAll" or "regexReplaceAllLiteral", [var replacement]) => ReplaceMatches(
+                pattern,
+                text,
+                replacement,
+                isLiteral: name == "regexReplaceAllLiteral"
             ),
             _ => default(Value),
         };
 
-    /// <summary>The text, once so many copies of it are paid for.</summary>
+    private string ReplaceMatches(Regex pattern, string text, Value replacement, bool isLiteral)
+    {
+        var unmatchedParts = GoRegex.Between(pattern, text, int.MaxValue, budget);
+        var replacements = GoRegex
+            .Matches(pattern, text, budget)
+            .Select(match =>
+                isLiteral ? Repeatable(replacement.AsText(), 1) : GoRegex.Substitute(match, replacement.AsText(), text, budget)
+            );
+        return string.Concat(unmatchedParts.Zip(replacements.Append(""), string.Concat));
+    }
+
+    /// <summary>Charges the budget for the given number of copies of the text, and returns the text.</summary>
     private string Repeatable(string text, int times)
     {
         budget.SpendOnText((double)text.Length * times);
         return text;
     }
 
-    /// <summary>Returns the text after paying for a function that handles it one character or one word at a time.</summary>
+    /// <summary>Charges the budget for a function that processes each character or word, and returns the text.</summary>
     private string PayForCharacters(string function, string text)
     {
         budget.Spend(
@@ -238,21 +262,26 @@ internal sealed class TextFunctions(Budget budget)
         return separator.Length == 0 ? text.Select(c => $"{c}") : text.Split(separator, AllIfNegative(most));
     }
 
-    /// <summary>Tables are written inline, which means the same.</summary>
+    /// <summary>Formats the entries of a map as TOML. Nested tables use the equivalent inline form.</summary>
     private static IEnumerable<string> TomlEntries(Value map) =>
         map.Entries.Sorted.Where(e => !e.Value.IsNull).Select(e => $"{GoText.Quote(e.Key)} = {Toml(e.Value)}");
 
     private static string Toml(Value value) =>
-        value.Map is not null ? $"{{{string.Join(", ", TomlEntries(value))}}}"
-        : value.Text is null ? $"[{string.Join(", ", value.Items.Select(Toml))}]"
-        : GoText.ToJson(value);
+        value switch
+        {
+            { Map: not null } => $"{{{string.Join(", ", TomlEntries(value))}}}",
+            { Text: null } => $"[{string.Join(", ", value.Items.Select(Toml))}]",
+            _ => GoText.ToJson(value),
+        };
 
-    private static string Clean(string path) =>
-        (path.StartsWith('/') ? "/" : "") + (RootedPath.Resolve("", path.TrimStart('/')) ?? path) is { Length: > 0 } clean
-            ? clean
-            : ".";
+    private static string Clean(string path)
+    {
+        var root = path.StartsWith('/') ? "/" : "";
+        var cleaned = root + (RootedPath.Resolve("", path.TrimStart('/')) ?? path);
+        return cleaned.Length > 0 ? cleaned : ".";
+    }
 
-    /// <summary>The bits of some numbers, in groups of another size; the last one is filled up with zeros.</summary>
+    /// <summary>Regroups the bits of numbers into groups of another width. The last group is padded with zeros.</summary>
     private static IEnumerable<int> Regroup(IEnumerable<int> numbers, int from, int to) =>
         numbers
             .SelectMany(n => Enumerable.Range(1, from).Select(i => (n >> (from - i)) & 1))

@@ -4,7 +4,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
-/// <summary>Reads TOML for <c>fromToml</c>. A date stays a text, and a key that is defined twice is not refused.</summary>
+/// <summary>Parses TOML for <c>fromToml</c>. Dates remain strings, and duplicate keys are accepted.</summary>
 internal sealed partial class TomlReader
 {
     private readonly Value _source;
@@ -13,8 +13,8 @@ internal sealed partial class TomlReader
 
     private TomlReader(Value source) => (_source, _text) = (source, source.AsText());
 
-    /// <summary>Null where it is no TOML.</summary>
-    /// <exception cref="EvaluationException">It nests too deep.</exception>
+    /// <summary>Parses a TOML document. Returns null if the text is not valid TOML.</summary>
+    /// <exception cref="EvaluationException">The document exceeds the nesting limit.</exception>
     public static Value? Read(Value text)
     {
         try
@@ -27,24 +27,31 @@ internal sealed partial class TomlReader
         }
     }
 
-    /// <summary>The name of an array of tables means its last one.</summary>
+    /// <summary>Gets or creates the table at a key path. A key that names an array of tables selects the last table.</summary>
     private static Value TableAt(Value table, IEnumerable<string> keys) =>
         keys.Aggregate(table, (outer, key) => outer[key].Items.LastOrDefault() ?? outer.Section(key));
 
-    private static string? Unquoted(Match token) =>
-        token.Groups["literal"].Success ? token.Groups["literal"].Value
-        : !token.Groups["basic"].Success ? null
-        : Escape()
-            .Replace(token.Groups["basic"].Value, escape => escape.Value[1] switch
-                {
-                    'u' or 'U' => char.ConvertFromUtf32(
-                        int.Parse(escape.ValueSpan[2..], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)
-                    ),
-                    var c when char.IsWhiteSpace(c) => "",
-                    var c => "btnfr\"\\".IndexOf(c) is >= 0 and var index
-                        ? "\b\t\n\f\r\"\\"[index..(index + 1)]
-                        : throw new FormatException(),
-                });
+    private static string? Unquoted(Match token)
+    {
+        if (token.Groups["literal"].Success)
+        {
+            return token.Groups["literal"].Value;
+        }
+
+        return token.Groups["basic"].Success ? Escape().Replace(token.Groups["basic"].Value, DecodeEscapeSequence) : null;
+    }
+
+    private static string DecodeEscapeSequence(Match escape) =>
+        escape.Value[1] switch
+        {
+            'u' or 'U' => char.ConvertFromUtf32(
+                int.Parse(escape.ValueSpan[2..], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)
+            ),
+            var c when char.IsWhiteSpace(c) => "",
+            var c => "btnfr\"\\".IndexOf(c) is >= 0 and var index
+                ? "\b\t\n\f\r\"\\"[index..(index + 1)]
+                : throw new FormatException(),
+        };
 
     private static object Scalar(string word) =>
         word.Replace("_", "", StringComparison.Ordinal) switch
@@ -102,11 +109,20 @@ internal sealed partial class TomlReader
 
     private Value ReadValue(int depth)
     {
-        var end =
-            depth > Budget.MaxDepth ? throw EvaluationException.TooDeep()
-            : Take("[") ? "]"
-            : Take("{") ? "}"
-            : null;
+        if (depth > Budget.MaxDepth)
+        {
+            throw EvaluationException.TooDeep();
+        }
+
+        string? end = null;
+        if (Take("["))
+        {
+            end = "]";
+        }
+        else if (Take("{"))
+        {
+            end = "}";
+        }
         if (end is null)
         {
             return new(Unquoted(Take(Quoted())) ?? Scalar(Take(BareValue()).Value), _source.At) { Unknown = _source.Unknown };

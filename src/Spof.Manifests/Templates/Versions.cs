@@ -4,11 +4,11 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Templates;
 
-/// <summary>The functions of semantic versions, with constraints as Helm writes them.</summary>
+/// <summary>Implements the <c>semver</c> and <c>semverCompare</c> template functions, with Helm's constraint syntax.</summary>
 internal static partial class Versions
 {
-    /// <summary>Null for another function.</summary>
-    /// <exception cref="ArgumentException">A version is none.</exception>
+    /// <summary>Calls a semantic version function. Returns null if none matches.</summary>
+    /// <exception cref="ArgumentException">An argument is not a valid version.</exception>
     public static Value? Compute(string name, Value[] arguments) =>
         (name, arguments) switch
         {
@@ -35,21 +35,20 @@ internal static partial class Versions
                 (name, arguments) switch
                 {
                     ("String", []) => version.ToFullString(),
-                    ("LessThan" or "Equal" or "GreaterThan", [var other]) => Math.Sign(
-                        version.CompareTo(Parse(other["Original"].Text ?? ""))
-                    )
-                        == name[0] switch
-                        {
-                            'L' => -1,
-                            'E' => 0,
-                            _ => 1,
-                        },
-                    ("Compare", [var other]) => (long)Math.Sign(version.CompareTo(Parse(other["Original"].Text ?? ""))),
+                    ("LessThan", [var other]) => CompareVersions(version, other) < 0,
+                    ("Equal", [var other]) => CompareVersions(version, other) == 0,
+                    ("GreaterThan", [var other]) => CompareVersions(version, other) > 0,
+                    ("Compare", [var other]) => (long)CompareVersions(version, other),
                     _ => default(Value),
                 },
         };
 
-    /// <summary>A prerelease satisfies only constraints that name one.</summary>
+    private static int CompareVersions(NuGetVersion version, Value other) =>
+        Math.Sign(version.CompareTo(Parse(other["Original"].Text ?? "")));
+
+    /// <summary>
+    /// Returns whether a version meets all constraints. A prerelease needs a constraint that names a prerelease.
+    /// </summary>
     private static bool Satisfies(NuGetVersion version, string constraints)
     {
         var terms = Term().Matches(constraints.Split(" - ") is [var least, var most] ? $">={least} <={most}" : constraints);

@@ -2,9 +2,9 @@ using Spof.Files;
 
 namespace Spof.Manifests.Values;
 
-/// <summary>The part of the <see cref="ScanBudget"/> that the reader of manifests uses. The reader runs on one thread.</summary>
+/// <summary>Represents the part of the <see cref="ScanBudget"/> that the single-threaded manifest reader uses.</summary>
 /// <param name="scan">The budget of the scan.</param>
-/// <param name="work">The reader as the monitor of CPU time and memory sees it; null if it is not monitored.</param>
+/// <param name="work">The reader's entry in the CPU time and memory monitor; null if it is not monitored.</param>
 /// <param name="cancellation">Cancels the scan.</param>
 internal sealed class ManifestBudget(ScanBudget scan, MonitoredWork? work = null, CancellationToken cancellation = default)
 {
@@ -14,12 +14,12 @@ internal sealed class ManifestBudget(ScanBudget scan, MonitoredWork? work = null
 
     public CancellationToken Cancellation => cancellation;
 
-    /// <summary>The units that a limit stopped.</summary>
+    /// <summary>The budgets of the units that exceeded a limit.</summary>
     public List<Budget> StoppedUnits { get; } = [];
 
     /// <summary>
-    /// Returns a gap for each stopped unit that has none among the gaps of the scan. A variant that is not analyzed has none, but its
-    /// missing part could have made it the one to analyze.
+    /// Returns a gap for each stopped unit that the given gaps do not report yet. A variant that is not analyzed reports no
+    /// gaps, but its unread part could have changed which variant is analyzed.
     /// </summary>
     public IEnumerable<Gap> ListMissingGaps(IEnumerable<Gap> gaps)
     {
@@ -29,22 +29,22 @@ internal sealed class ManifestBudget(ScanBudget scan, MonitoredWork? work = null
             .Select(unit => unit.StopGap!);
     }
 
-    /// <summary>Opens the account of one unit.</summary>
+    /// <summary>Creates the budget for one unit, such as a chart, overlay or module.</summary>
     /// <param name="at">The file that defines the unit.</param>
     /// <param name="format">The name of the unit's format, for messages.</param>
     public Budget Open(SourcePosition at, string format) => new(this, at, format);
 }
 
 /// <summary>
-/// The account of one unit, such as a chart, overlay or module, in the budget of the scan. A unit gets a quarter of the steps that
-/// the scan has left. Each unit that was stopped lowers the share of later ones, to a seventh, a tenth, and so on, so that many expensive
-/// units leave steps for the cheap ones. A step is about a quarter of a microsecond of work, or 32 bytes of a result.
+/// Limits the work for one unit, such as a chart, overlay or module. A unit gets a quarter of the steps that the scan has left.
+/// Each stopped unit lowers the share of later units, to a seventh, a tenth, and so on, so that many expensive units still
+/// leave steps for the cheap ones. A step is about a quarter of a microsecond of work, or 32 bytes of a result.
 /// </summary>
 internal sealed class Budget(ManifestBudget shared, SourcePosition at, string format)
 {
     public const int MaxDepth = 200;
 
-    /// <summary>The cost of creating one value, with its position and its place in a list or map.</summary>
+    /// <summary>The cost of creating one value, including its position and its entry in a list or map.</summary>
     public const int StepsOfValue = 4;
 
     public const int CharactersAStep = 16;
@@ -55,20 +55,20 @@ internal sealed class Budget(ManifestBudget shared, SourcePosition at, string fo
 
     private double _spent;
 
-    /// <summary>The steps that the unit must leave to the scan for each step that it uses. It grows each time the unit resumes.</summary>
+    /// <summary>The number of steps that the unit must leave to the scan per step used. It grows with each resume.</summary>
     private double _reserve = 3;
     private string? _exceededLimit;
 
-    /// <summary>The gap for the unit as a whole; null unless a limit stopped it.</summary>
+    /// <summary>The gap that reports the whole unit as stopped; null unless the unit exceeded a limit.</summary>
     public Gap? StopGap { get; private set; }
 
-    /// <summary>The position of a more precise gap that the evaluator created for the stop; null for none.</summary>
+    /// <summary>The position of the evaluator's more precise gap for the exceeded limit; null if there is none.</summary>
     public SourcePosition? ReportedAt { get; private set; }
 
-    /// <summary>The regular expressions that this unit has paid to compile.</summary>
+    /// <summary>The regular expressions whose compilation has already been charged to this unit.</summary>
     public HashSet<string> Patterns => field ??= [];
 
-    /// <summary>Lets what follows a part that has used everything up do a little work.</summary>
+    /// <summary>Grants a smaller allowance after a limit was exceeded, so that the rest of the unit can be evaluated.</summary>
     public void Resume()
     {
         if (_exceededLimit is not null)
@@ -77,8 +77,8 @@ internal sealed class Budget(ManifestBudget shared, SourcePosition at, string fo
         }
     }
 
-    /// <summary>Takes steps from the budget of the scan. Call it before the work, because a refused amount is not taken.</summary>
-    /// <exception cref="EvaluationException">It is used up.</exception>
+    /// <summary>Deducts steps from the scan budget. Call it before doing the work; a refused amount is not deducted.</summary>
+    /// <exception cref="EvaluationException">The budget is exhausted.</exception>
     public void Spend(long steps = 1)
     {
         shared.Cancellation.ThrowIfCancellationRequested();
@@ -106,7 +106,7 @@ internal sealed class Budget(ManifestBudget shared, SourcePosition at, string fo
     }
 
     /// <summary>Stops the unit and records its gap.</summary>
-    /// <param name="limit">The limit, as it follows the words "the limit on".</param>
+    /// <param name="limit">The name of the limit, which completes the phrase "the limit on".</param>
     /// <returns>The exception that ends the evaluation.</returns>
     public EvaluationException Stop(string limit)
     {
@@ -120,7 +120,7 @@ internal sealed class Budget(ManifestBudget shared, SourcePosition at, string fo
         return new($"it exceeds the limit on {limit}") { IsFinal = true };
     }
 
-    /// <summary>Returns the evaluator's gap for a failure, marked if the failure is a stop by this budget.</summary>
+    /// <summary>Returns the evaluator's gap for a failure, marked as over the limit if this budget caused the failure.</summary>
     public Gap MarkIfStopped(Gap gap, EvaluationException failure)
     {
         if (!failure.IsFinal)
@@ -139,29 +139,30 @@ internal sealed class Budget(ManifestBudget shared, SourcePosition at, string fo
                 : throw new EvaluationException("it exceeds the limit on output size")
         );
 
-    /// <summary>Pays for the worst case of a search, in which the part almost matches at every position of the text.</summary>
+    /// <summary>Charges for the worst case of a search, in which the substring almost matches at every position.</summary>
     public void SpendOnSearch(string text, string part) => Spend((long)text.Length * part.Length / ComparisonsAStep);
 
-    /// <summary>Pays for splitting a text into values. An empty separator splits it into characters.</summary>
+    /// <summary>Charges for splitting a string into values. An empty separator splits it into characters.</summary>
     public void SpendOnSplit(string text, string separator)
     {
         SpendOnSearch(text, separator);
         Spend((long)StepsOfValue * (separator.Length == 0 ? text.Length : text.AsSpan().Count(separator)));
     }
 
-    /// <summary>Pays for one walk through a value, which then is known to have an end.</summary>
+    /// <summary>Charges for one traversal of a value and returns it. Throws if the value is cyclic or too deep.</summary>
     public Value Walk(Value value) => Walk(value, 1, 0);
 
-    /// <summary>Pays for a deep copy of a value, and then creates it.</summary>
+    /// <summary>Charges for a deep copy of a value, and then creates the copy.</summary>
     public Value Copy(Value value) => Walk(value, StepsOfValue, 0).Copy();
 
     private Value Walk(Value value, int stepsOfEach, int depth)
     {
-        Spend(
-            depth > MaxDepth
-                ? throw EvaluationException.TooDeep()
-                : stepsOfEach + (value.Data is string text ? text.Length / CharactersAStep : 0)
-        );
+        if (depth > MaxDepth)
+        {
+            throw EvaluationException.TooDeep();
+        }
+
+        Spend(stepsOfEach + (value.Data is string text ? text.Length / CharactersAStep : 0));
         if (value.Map is { } map)
         {
             foreach (var (key, part) in map)
@@ -182,13 +183,13 @@ internal sealed class Budget(ManifestBudget shared, SourcePosition at, string fo
     }
 }
 
-/// <summary>An evaluation cannot go on. The message holds no value.</summary>
+/// <summary>The exception that is thrown when an evaluation fails. Its message never contains evaluated values.</summary>
 internal sealed class EvaluationException(string message, SourcePosition? at = null) : Exception(message)
 {
-    /// <summary>Null where only the caller knows it.</summary>
+    /// <summary>The position of the failure; null if only the caller knows it.</summary>
     public SourcePosition? At { get; } = at;
 
-    /// <summary>True where nothing else can be evaluated either.</summary>
+    /// <summary>True if the budget is exhausted, so that nothing else can be evaluated either.</summary>
     public bool IsFinal { get; init; }
 
     public static EvaluationException TooDeep(SourcePosition? at = null) =>

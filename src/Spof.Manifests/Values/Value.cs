@@ -2,39 +2,45 @@ using System.Globalization;
 
 namespace Spof.Manifests.Values;
 
-/// <summary>What the evaluator of a format computes with. It may hold secrets, and never leaves the reader.</summary>
-/// <param name="Data">Null, a <see cref="bool"/>, <see cref="long"/>, <see cref="double"/> or <see cref="string"/>, a list of values, a <see cref="ValueMap"/>, or an object of an evaluator.</param>
-/// <param name="At">Where it is written; null for what is computed from constants.</param>
+/// <summary>Represents a value in the evaluation of a manifest. It may contain secrets and never leaves the reader.</summary>
+/// <param name="Data">
+/// Null, a <see cref="bool"/>, <see cref="long"/>, <see cref="double"/> or <see cref="string"/>, a list of values, a
+/// <see cref="ValueMap"/>, or an evaluator-specific object.
+/// </param>
+/// <param name="At">The source position of the value; null if it is computed from constants.</param>
 internal sealed record Value(object? Data, SourcePosition? At = null)
 {
     public static Value Null { get; } = new((object?)null);
 
-    /// <summary>Why it is not known; then <see cref="Data"/> only stands in for it, so that what does not depend on it can be computed.</summary>
+    /// <summary>
+    /// The reason why the value is unknown; null if it is known. For an unknown value, <see cref="Data"/> is a placeholder that
+    /// lets the evaluation continue.
+    /// </summary>
     public Doubt? Unknown { get; init; }
 
-    /// <summary>Where the key stands whose value it is.</summary>
+    /// <summary>The position of the map key that this value belongs to.</summary>
     public SourcePosition? KeyAt { get; init; }
 
-    /// <summary>True for a text that begins on the line after <see cref="At"/>.</summary>
+    /// <summary>True for a block string, whose content begins on the line after <see cref="At"/>.</summary>
     public bool IsBlock { get; init; }
 
-    /// <summary>Of a text that a template made: where each line comes from.</summary>
+    /// <summary>The origin of each line if a template rendered this string; otherwise null.</summary>
     public IReadOnlyList<LineOrigin>? Lines { get; init; }
 
-    /// <summary>Of a text that is JSON or YAML: what it was made of, with its positions.</summary>
+    /// <summary>The original value, with its positions, if this string is a JSON or YAML serialization of it.</summary>
     public Value? Encoded { get; init; }
 
     public bool IsNull => Data is null;
 
     public ValueMap? Map => Data as ValueMap;
 
-    /// <summary>Empty for all but a list.</summary>
+    /// <summary>The items of a list; empty for any other value.</summary>
     public List<Value> Items => Data as List<Value> ?? [];
 
-    /// <summary>Empty for all but a map.</summary>
+    /// <summary>The entries of a map; empty for any other value.</summary>
     public ValueMap Entries => Map ?? [];
 
-    /// <summary>A scalar as JSON spells it, without quotes; null for all others.</summary>
+    /// <summary>The text of a scalar, formatted as in JSON but without quotes; null for any other value.</summary>
     public string? Text =>
         Data switch
         {
@@ -44,7 +50,7 @@ internal sealed record Value(object? Data, SourcePosition? At = null)
             _ => null,
         };
 
-    /// <summary>The value of a key; <see cref="Null"/> where there is none.</summary>
+    /// <summary>Gets the value of a key, or <see cref="Null"/> if the key does not exist.</summary>
     public Value this[string key] => Map?.GetValueOrDefault(key) ?? Null;
 
     public static implicit operator Value(string? text) => new((object?)text);
@@ -61,7 +67,7 @@ internal sealed record Value(object? Data, SourcePosition? At = null)
 
     public static Value ListOf(IEnumerable<string> texts) => ListOf(texts.Select(text => (Value)text));
 
-    /// <summary>Of entries with one key the last counts.</summary>
+    /// <summary>Creates a map. If a key occurs more than once, its last entry is used.</summary>
     public static Value MapOf(params IEnumerable<(string Key, Value Value)> entries)
     {
         var map = new ValueMap();
@@ -73,24 +79,24 @@ internal sealed record Value(object? Data, SourcePosition? At = null)
         return map;
     }
 
-    /// <summary>Follows keys that dots separate.</summary>
+    /// <summary>Returns the value at a dot-separated key path, or <see cref="Null"/> if it does not exist.</summary>
     public Value Find(string path) =>
         path.Split('.', StringSplitOptions.RemoveEmptyEntries).Aggregate(this, (value, key) => value[key]);
 
-    /// <summary>The map below a key, which is made where there is none.</summary>
+    /// <summary>Returns the map under a key, and creates it if the key does not hold a map.</summary>
     public Value Section(string key) => this[key].Map is null ? Entries[key] = new ValueMap() : this[key];
 
-    /// <summary>Itself, unless it is null.</summary>
+    /// <summary>Returns this value, or <paramref name="other"/> if this value is null.</summary>
     public Value Or(Value other) => IsNull ? other : this;
 
-    /// <summary>The same, not known where what it was computed from is not.</summary>
+    /// <summary>Returns a copy marked as unknown, or this value if the reason is null or it is already unknown.</summary>
     public Value DependingOn(Doubt? doubt) =>
         doubt is null || Unknown is not null ? this : this with { Unknown = new(doubt.Reason), Lines = null };
 
-    /// <summary>A copy that shares no list and no map with it.</summary>
+    /// <summary>Creates a deep copy that shares no list or map with this value.</summary>
     public Value Copy() => Copy(scalar => scalar);
 
-    /// <summary>The same with each scalar changed.</summary>
+    /// <summary>Creates a deep copy and applies a transformation to each scalar.</summary>
     public Value Copy(Func<Value, Value> change) =>
         Data switch
         {
@@ -99,7 +105,7 @@ internal sealed record Value(object? Data, SourcePosition? At = null)
             _ => change(this),
         };
 
-    /// <summary>True for the same data, wherever it is written.</summary>
+    /// <summary>Returns whether both values contain the same data, ignoring their source positions.</summary>
     public bool IsSameAs(Value other) =>
         (Data, other.Data) switch
         {
@@ -111,29 +117,34 @@ internal sealed record Value(object? Data, SourcePosition? At = null)
         };
 }
 
-/// <summary>Values by key. Templates and patches change it in place.</summary>
+/// <summary>Represents a map of values by key. Templates and patches modify it in place.</summary>
 internal sealed class ValueMap : Dictionary<string, Value>
 {
-    /// <summary>Of an object that an evaluator offers: the answer of a method to its arguments; null where it has no such method.</summary>
+    /// <summary>
+    /// Invokes a method, by name and arguments, of the object that this map represents. The delegate returns null if there is
+    /// no such method. The property is null for a plain map.
+    /// </summary>
     public Func<string, Value[], Value?>? Methods { get; init; }
 
     public IEnumerable<KeyValuePair<string, Value>> Sorted => this.OrderBy(e => e.Key, StringComparer.Ordinal);
 }
 
-/// <summary>Why a value is not known.</summary>
-/// <param name="Reason">In words.</param>
-/// <param name="AbsentOr">Where it is either absent or one known number: that number.</param>
+/// <summary>Describes why a value cannot be determined statically.</summary>
+/// <param name="Reason">The explanation that is shown to the user.</param>
+/// <param name="AbsentOr">The number, if the value is either absent or one known number; otherwise null.</param>
 internal sealed record Doubt(string Reason, int? AbsentOr = null)
 {
-    /// <summary>Stands in for a text that is not known. Where a host is wanted, it reads as a placeholder.</summary>
+    /// <summary>
+    /// The text that replaces an unknown string. When it is parsed as a host, it is recognized as a placeholder.
+    /// </summary>
     public const string StandIn = "$(UNKNOWN)";
 
-    /// <summary>The known scalars of which it is one; empty where it may be anything.</summary>
+    /// <summary>The scalars that the unknown value can be; empty if it can be anything.</summary>
     public IReadOnlyList<Value> Options { get; init; } = [];
 }
 
-/// <summary>Where a line of rendered text comes from.</summary>
-/// <param name="At">The line of the template.</param>
-/// <param name="ValueAt">The value that was put into it.</param>
-/// <param name="Unknown">Why what it says is not known.</param>
+/// <summary>Describes the origin of a line of rendered text.</summary>
+/// <param name="At">The position of the template line that produced it.</param>
+/// <param name="ValueAt">The position of the value that was inserted into it.</param>
+/// <param name="Unknown">The reason why the content of the line is unknown; null if it is known.</param>
 internal readonly record struct LineOrigin(SourcePosition? At, SourcePosition? ValueAt, Doubt? Unknown);

@@ -2,18 +2,20 @@ using System.Globalization;
 
 namespace Spof.Manifests.Values;
 
-/// <summary>Turns nodes of YAML into values and back, with their positions.</summary>
-/// <param name="isHelm">True for YAML as Helm reads values: version 1.1, in which <c>on</c> and <c>no</c> are booleans, with all numbers as floats.</param>
-/// <param name="originOf">For a text that is no file: where a line of it, counted from 1, comes from.</param>
-/// <param name="budget">Pays for each value before it is created; null if the caller pays.</param>
+/// <summary>Converts between YAML nodes and values, and preserves their positions.</summary>
+/// <param name="isHelm">
+/// True to read YAML as Helm reads values: <c>on</c> and <c>no</c> are Booleans, as in YAML 1.1, and all numbers are floats.
+/// </param>
+/// <param name="originOf">Returns the origin of a one-based line of generated text; null for the text of a file.</param>
+/// <param name="budget">The budget that is charged for each value before it is created; null if the caller charges it.</param>
 internal sealed class YamlConversion(bool isHelm, Func<int, LineOrigin>? originOf = null, Budget? budget = null)
 {
     private const int StepsOfParser = 20;
 
     public static YamlConversion Plain { get; } = new(isHelm: false);
 
-    /// <summary>The documents in a text.</summary>
-    /// <exception cref="EvaluationException">It is no YAML, or it exceeds the budget.</exception>
+    /// <summary>Parses a string and returns one value for each YAML document in it.</summary>
+    /// <exception cref="EvaluationException">The text is not valid YAML, or it exceeds the budget.</exception>
     public static List<Value> Parse(Value text, Budget? budget = null, bool isHelm = false)
     {
         budget?.Spend(StepsOfParser + ((text.Text?.Length ?? 0) / 4));
@@ -23,14 +25,21 @@ internal sealed class YamlConversion(bool isHelm, Func<int, LineOrigin>? originO
             ? throw new EvaluationException(broken.Message.TrimEnd('.'), OriginOf(broken.At.Line).At)
             : [.. file.Documents.Select(conversion.ToValue)];
 
-        LineOrigin OriginOf(int line) =>
-            text.Lines is { } lines
-                ? lines[Math.Min(line, lines.Count) - 1]
-                : new(text.At is { } at ? at with { Line = at.Line + line - (text.IsBlock ? 0 : 1) } : null, null, text.Unknown);
+        LineOrigin OriginOf(int line)
+        {
+            if (text.Lines is { } lines)
+            {
+                return lines[Math.Min(line, lines.Count) - 1];
+            }
+
+            var lineOffset = text.IsBlock ? line : line - 1;
+            return new(text.At is { } at ? at with { Line = at.Line + lineOffset } : null, null, text.Unknown);
+        }
     }
 
-    /// <param name="value">The value.</param>
-    /// <param name="around">The position of what is written nowhere.</param>
+    /// <summary>Converts a value to a YAML node.</summary>
+    /// <param name="value">The value to convert.</param>
+    /// <param name="around">The position to use if the value has no source position.</param>
     public static YamlNode ToYaml(Value value, SourcePosition around)
     {
         var at = value.At ?? around;
@@ -45,7 +54,7 @@ internal sealed class YamlConversion(bool isHelm, Func<int, LineOrigin>? originO
         };
     }
 
-    /// <summary>What a scalar without quotes means.</summary>
+    /// <summary>Converts an unquoted scalar to null, a Boolean, a number or a string.</summary>
     public static object? Resolve(string text, bool isHelm) =>
         text switch
         {
@@ -55,14 +64,22 @@ internal sealed class YamlConversion(bool isHelm, Func<int, LineOrigin>? originO
             "y" or "Y" or "yes" or "Yes" or "YES" or "on" or "On" or "ON" when isHelm => true,
             "n" or "N" or "no" or "No" or "NO" or "off" or "Off" or "OFF" when isHelm => false,
             [not (>= '0' and <= '9' or '-' or '+' or '.'), ..] => text,
-            _ when ParseInteger(text) is { } whole => isHelm ? (double)whole : (object)whole,
-            _ => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            && double.IsFinite(number)
-                ? number
-                : text,
+            _ => ResolveNumberOrString(text, isHelm),
         };
 
-    /// <summary>A decimal, octal or hexadecimal number as Go writes it; null for all else.</summary>
+    private static object ResolveNumberOrString(string text, bool isHelm)
+    {
+        if (ParseInteger(text) is { } integer)
+        {
+            return isHelm ? (double)integer : (object)integer;
+        }
+
+        return double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number)
+            ? number
+            : text;
+    }
+
+    /// <summary>Parses a decimal, octal or hexadecimal integer in Go syntax. Returns null for any other text.</summary>
     public static long? ParseInteger(string text) =>
         text.Replace("_", "", StringComparison.Ordinal) switch
         {
@@ -83,49 +100,57 @@ internal sealed class YamlConversion(bool isHelm, Func<int, LineOrigin>? originO
         var scalar = node as YamlScalar;
         var data = node switch
         {
-            YamlMapping => Value
-                .MapOf(
-                    node.Entries.Select(e =>
-                        (
-                            isHelm && Resolve(e.Key, isHelm) is bool flag
-                                ? flag
-                                    ? "true"
-                                    : "false"
-                                : e.Key,
-                            ToValue(e.Value, e.KeyAt)
-                        )
-                    )
-                )
-                .Data,
+            YamlMapping => Value.MapOf(node.Entries.Select(e => (NormalizeKey(e.Key), ToValue(e.Value, e.KeyAt)))).Data,
             YamlSequence => node.Items.Select(ToValue).ToList(),
             _ => scalar is { IsPlain: true, Tag: not "tag:yaml.org,2002:str" } ? Resolve(scalar.Value, isHelm) : scalar!.Value,
         };
         var origin = originOf?.Invoke(node.Line) ?? new(node.At, null, null);
-        return new(data, origin is { At: { } at, ValueAt: { } from } ? at with { ValueAt = from } : origin.At ?? origin.ValueAt)
+        var position = origin is { At: { } at, ValueAt: { } from } ? at with { ValueAt = from } : origin.At ?? origin.ValueAt;
+        var keyPosition = keyAt is null || originOf is null ? keyAt : originOf(keyAt.Line).At;
+        return new(data, position)
         {
-            KeyAt = keyAt is null || originOf is null ? keyAt : originOf(keyAt.Line).At,
+            KeyAt = keyPosition,
             IsBlock = scalar?.IsBlock == true,
             Unknown = scalar is null ? null : origin.Unknown,
         };
     }
+
+    /// <summary>Converts keys such as <c>on</c> and <c>no</c> to "true" and "false", as Helm does.</summary>
+    private string NormalizeKey(string key)
+    {
+        if (isHelm && Resolve(key, isHelm) is bool flag)
+        {
+            return flag ? "true" : "false";
+        }
+
+        return key;
+    }
 }
 
-/// <summary>A scalar that an evaluator made.</summary>
+/// <summary>Represents a YAML scalar that an evaluator computed.</summary>
 internal sealed class EvaluatedScalar(SourcePosition at, Value value)
     : YamlScalar(at, null, value.Text ?? "", value.Data is not string, value.IsBlock)
 {
     public override SourcePosition At { get; } = at;
 
-    /// <summary>Why its text only stands in for it; null where it is known.</summary>
+    /// <summary>The reason why the text is only a placeholder; null if the value is known.</summary>
     public Doubt? Unknown { get; } = value.Unknown;
 
     public override int? Integer => Unknown is null ? base.Integer : null;
 
     public override bool IsNull => Unknown is null && base.IsNull;
 
-    /// <summary>What a number of instances that is not known may be; null for every other node. Where one of its values is 1, that is not certain.</summary>
-    public static Count? OpenCount(YamlNode? node) =>
-        node is EvaluatedScalar { Unknown: { } doubt }
-            ? new(null, doubt.AbsentOr > 0 ? doubt.AbsentOr : null, doubt.Reason)
-            : null;
+    /// <summary>
+    /// Returns the instance count for a node whose value is unknown; null for any other node. The count stays unknown even if
+    /// one of the possible values is 1.
+    /// </summary>
+    public static Count? OpenCount(YamlNode? node)
+    {
+        if (node is not EvaluatedScalar { Unknown: { } unknown })
+        {
+            return null;
+        }
+
+        return new(null, unknown.AbsentOr > 0 ? unknown.AbsentOr : null, unknown.Reason);
+    }
 }

@@ -4,17 +4,17 @@ using System.Collections.Concurrent;
 namespace Spof.Manifests.Yaml;
 
 /// <summary>
-/// A document as it was read: one array of rows that refer to no object. A node is made of its row whenever it is asked for, and is garbage soon after; as
-/// objects, the millions of nodes of a large cluster cost the collector more than reading them does.
+/// Stores a parsed YAML document as one array of rows without object references. Nodes are created from rows on demand and
+/// are short-lived. Keeping millions of node objects for a large cluster would cost more in garbage collection than parsing.
 /// </summary>
-/// <param name="path">Path of the file.</param>
-/// <param name="rows">The children of each mapping and sequence, side by side.</param>
-/// <param name="texts">Keys, values and tags; the documents of a file share them.</param>
+/// <param name="path">The path of the file.</param>
+/// <param name="rows">The rows. The children of each mapping and sequence are adjacent.</param>
+/// <param name="texts">The string table of keys, values and tags, shared by the documents of a file.</param>
 internal sealed class YamlDocument(string path, YamlRow[] rows, List<string> texts)
 {
     private const int LinearSearchLimit = 16;
 
-    /// <summary>The rows of each long mapping by their keys, under its first row.</summary>
+    /// <summary>The key-to-row index of each large mapping, by the mapping's first row.</summary>
     private ConcurrentDictionary<int, Dictionary<string, int>>? _indexes;
 
     public YamlNode NodeOf(in YamlRow row)
@@ -85,7 +85,7 @@ internal sealed class YamlDocument(string path, YamlRow[] rows, List<string> tex
     }
 }
 
-/// <summary>How a node is written.</summary>
+/// <summary>Specifies the syntactic form of a YAML node.</summary>
 internal enum YamlForm
 {
     Plain,
@@ -96,13 +96,15 @@ internal enum YamlForm
     MappingWithOtherKeys,
 }
 
-/// <summary>A node of a <see cref="YamlDocument"/>, and in a mapping its key. Texts are told by their numbers.</summary>
-/// <param name="Form">What kind of node it is.</param>
-/// <param name="Line">Line, counted from 1.</param>
-/// <param name="Column">Column, counted from 1.</param>
-/// <param name="Tag">Its tag, or <see cref="NoTag"/>.</param>
-/// <param name="Content">Of a scalar its text, else the row of its first child.</param>
-/// <param name="Count">Number of its children.</param>
+/// <summary>
+/// Stores a node of a <see cref="YamlDocument"/> and, for a mapping entry, its key. Strings are indexes into the string table.
+/// </summary>
+/// <param name="Form">The kind of node.</param>
+/// <param name="Line">The one-based line number.</param>
+/// <param name="Column">The one-based column number.</param>
+/// <param name="Tag">The string index of the tag, or <see cref="NoTag"/>.</param>
+/// <param name="Content">The string index of a scalar's text, or the row index of a collection's first child.</param>
+/// <param name="Count">The number of children.</param>
 internal readonly record struct YamlRow(YamlForm Form, int Line, int Column, int Tag, int Content, int Count)
 {
     public const int NoTag = -1;

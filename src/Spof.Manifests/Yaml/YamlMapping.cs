@@ -1,17 +1,17 @@
 namespace Spof.Manifests.Yaml;
 
-/// <summary>A mapping with text keys, merge keys (<c>&lt;&lt;</c>) applied.</summary>
+/// <summary>Represents a YAML mapping with string keys. Merge keys (<c>&lt;&lt;</c>) are already applied.</summary>
 public abstract class YamlMapping : YamlNode
 {
     private protected YamlMapping(YamlPlace at, string? tag)
         : base(at, tag) { }
 
-    /// <summary>True when keys that are no text were left out, as an un-rendered <c>{{ x }}</c> has them.</summary>
+    /// <summary>True if entries with non-scalar keys were omitted, as happens for an unrendered <c>{{ x }}</c>.</summary>
     public bool HasOtherKeys { get; init; }
 
-    /// <summary>A mapping that is put together, not read.</summary>
-    /// <param name="at">Where it is said to stand.</param>
-    /// <param name="entries">Its entries, each key once.</param>
+    /// <summary>Creates a mapping from existing entries instead of parsing it.</summary>
+    /// <param name="at">The position to report for the mapping.</param>
+    /// <param name="entries">The entries, which must have unique keys.</param>
     internal static YamlMapping FromEntries(SourcePosition at, YamlEntry[] entries) => new Listed(at, entries);
 
     private sealed class Listed(YamlPlace at, YamlEntry[] entries) : YamlMapping(at, null)

@@ -1,8 +1,8 @@
 namespace Spof.Manifests.Yaml;
 
 /// <summary>
-/// A node of a YAML document. An alias gives a node of its own: it stands where the alias stands and shares the content of the
-/// anchored node, so the tree has no cycles and every node knows its place. To ask for the same node twice may give two objects.
+/// Represents a node of a YAML document. An alias is a separate node with its own position and the content of the anchored
+/// node, so the tree has no cycles. Requesting the same node twice may return different objects.
 /// </summary>
 public abstract class YamlNode
 {
@@ -14,40 +14,40 @@ public abstract class YamlNode
         Tag = tag;
     }
 
-    /// <summary>Where the node stands; for an alias, where the alias stands.</summary>
+    /// <summary>The position of the node. For an alias, this is the position of the alias, not of the anchor.</summary>
     public virtual SourcePosition At => _place.Position;
 
-    /// <summary>Line, counted from 1.</summary>
+    /// <summary>The one-based line number.</summary>
     public int Line => _place.Line;
 
-    /// <summary>Column, counted from 1.</summary>
+    /// <summary>The one-based column number.</summary>
     public int Column => _place.Column;
 
-    /// <summary>Tag as written, such as <c>!Ref</c>, or null.</summary>
+    /// <summary>The tag as written, such as <c>!Ref</c>; null if the node has no tag.</summary>
     public string? Tag { get; }
 
-    /// <summary>Value of a key (merge keys applied); null when the key is absent or this is no mapping.</summary>
+    /// <summary>Gets the value of a key, including merged keys; null if it is absent or this node is not a mapping.</summary>
     public virtual YamlNode? this[string key] => null;
 
-    /// <summary>Items of a sequence; empty for every other node.</summary>
+    /// <summary>The items of a sequence; empty for any other node.</summary>
     public virtual IReadOnlyList<YamlNode> Items => [];
 
-    /// <summary>Entries of a mapping, merge keys applied, in the order of the file; empty for every other node.</summary>
+    /// <summary>The entries of a mapping in file order, including merged entries; empty for any other node.</summary>
     public virtual IReadOnlyList<YamlEntry> Entries => [];
 
-    /// <summary>Text of a scalar that is not null; null for every other node.</summary>
+    /// <summary>The text of a non-null scalar; null for any other node.</summary>
     public virtual string? Text => null;
 
-    /// <summary>True for a null scalar (<c>~</c>, <c>null</c>, nothing).</summary>
+    /// <summary>True for a null scalar: <c>~</c>, <c>null</c> or an empty value.</summary>
     public virtual bool IsNull => false;
 
-    /// <summary>The integer that a plain scalar (YAML 1.2 core schema) or a quoted decimal number spells; else null.</summary>
+    /// <summary>The value of a plain integer (YAML 1.2 core schema) or of a quoted decimal integer; otherwise null.</summary>
     public virtual int? Integer => null;
 
-    /// <summary>The boolean that a plain scalar spells in the YAML 1.2 core schema; <c>yes</c> and <c>on</c> are text.</summary>
+    /// <summary>The value of a plain Boolean (YAML 1.2 core schema); otherwise null, also for <c>yes</c> and <c>on</c>.</summary>
     public virtual bool? Boolean => null;
 
-    /// <summary>Follows keys downwards; null as soon as one is absent.</summary>
+    /// <summary>Returns the node at a path of mapping keys, or null if a key is absent.</summary>
     public YamlNode? Find(params ReadOnlySpan<string> path)
     {
         var node = this;
@@ -64,33 +64,34 @@ public abstract class YamlNode
     }
 }
 
-/// <summary>One entry of a mapping.</summary>
+/// <summary>Represents a key and its value in a YAML mapping.</summary>
 public readonly record struct YamlEntry
 {
     private readonly YamlPlace _keyAt;
 
-    /// <param name="key">Text of the key.</param>
-    /// <param name="keyAt">Where the key stands.</param>
-    /// <param name="value">The value.</param>
+    /// <summary>Initializes a mapping entry.</summary>
+    /// <param name="key">The text of the key.</param>
+    /// <param name="keyAt">The position of the key.</param>
+    /// <param name="value">The value node.</param>
     public YamlEntry(string key, SourcePosition keyAt, YamlNode value)
         : this(key, (YamlPlace)keyAt, value) { }
 
     internal YamlEntry(string key, YamlPlace keyAt, YamlNode value) => (Key, _keyAt, Value) = (key, keyAt, value);
 
-    /// <summary>Text of the key.</summary>
+    /// <summary>The text of the key.</summary>
     public string Key { get; init; }
 
-    /// <summary>Where the key stands; null for the entry that no mapping holds.</summary>
+    /// <summary>The position of the key; null for the default value of this struct.</summary>
     public SourcePosition KeyAt => _keyAt.Path is null ? null! : _keyAt.Position;
 
-    /// <summary>The value.</summary>
+    /// <summary>The value node.</summary>
     public YamlNode Value { get; init; }
 
     public void Deconstruct(out string key, out SourcePosition keyAt, out YamlNode value) =>
         (key, keyAt, value) = (Key, KeyAt, Value);
 }
 
-/// <summary>A position without an object of its own: a large tree has millions of nodes, and few are ever asked for theirs.</summary>
+/// <summary>Stores a position without allocating. A large tree has millions of nodes, and few positions are ever read.</summary>
 internal readonly record struct YamlPlace(string Path, int Line, int Column)
 {
     public SourcePosition Position => new(Path, Line, Column);

@@ -4,33 +4,36 @@ using YamlDotNet.Core;
 
 namespace Spof.Manifests.Yaml;
 
-/// <summary>Reads YAML and JSON text into nodes with positions. Never throws on bad input.</summary>
+/// <summary>Parses YAML and JSON text into nodes with positions. Invalid input produces errors, never exceptions.</summary>
 public static partial class YamlReader
 {
-    /// <summary>Deepest nesting that is read, aliases followed.</summary>
+    /// <summary>The maximum nesting depth, after expanding aliases.</summary>
     public const int DepthLimit = 500;
 
-    /// <summary>Most nodes that one file may have, aliases followed.</summary>
+    /// <summary>The maximum number of nodes in one file, after expanding aliases.</summary>
     public const int NodeLimit = 2_000_000;
 
-    /// <summary>Most broken documents of one file after which reading goes on.</summary>
+    /// <summary>The number of invalid documents after which the rest of a file is skipped.</summary>
     public const int BreakLimit = 100;
 
-    /// <param name="path">Path relative to the scanned root, for positions.</param>
-    /// <param name="text">Content of the file.</param>
+    /// <summary>Parses all documents of a file.</summary>
+    /// <param name="path">The path relative to the scanned root, used in positions.</param>
+    /// <param name="text">The content of the file.</param>
     public static YamlFile Read(string path, string text) => Read(path, text, null);
 
-    /// <summary>Reads a text and pays for the nodes that its aliases stand for. A document whose aliases exceed the budget is an error.</summary>
+    /// <summary>Parses text and charges the budget for expanded aliases. A document that exceeds it produces an error.</summary>
     internal static YamlFile Read(string path, string text, Budget? budget)
     {
-        // YamlDotNet 18.1.0 refuses a block scalar that begins with a line of spaces and then a '#', which "| nindent" makes of many a file.
-        var read = ReadAsWritten(path, text, budget);
-        return
-            read.Break is not null
-            && SpacesBeforeBlock().Replace(text, m => m.Value.Replace(" ", "", StringComparison.Ordinal)) is var plainer
-            && plainer != text
-            ? ReadAsWritten(path, plainer, budget)
-            : read;
+        var file = ReadAsWritten(path, text, budget);
+        if (file.Break is null)
+        {
+            return file;
+        }
+
+        // YamlDotNet 18.1.0 rejects a block scalar that begins with a line of spaces followed by a '#' line. "| nindent" often
+        // produces this, so retry without those spaces.
+        var normalized = SpacesBeforeBlock().Replace(text, m => m.Value.Replace(" ", "", StringComparison.Ordinal));
+        return normalized == text ? file : ReadAsWritten(path, normalized, budget);
     }
 
     [GeneratedRegex(@"[|>][-+]?(?> *\r?\n){2,}")]
@@ -53,7 +56,7 @@ public static partial class YamlReader
             }
             catch (YamlException broken)
             {
-                // The scanner does not always say where the fault is; then it is where reading stopped.
+                // The scanner does not always report the error position. In that case, use the position where reading stopped.
                 var mark = broken.Start.CompareTo(tree.ReadUpTo) > 0 ? broken.Start : tree.ReadUpTo;
                 var at = new SourcePosition(path, Math.Max(1, (int)mark.Line) + linesBefore, Math.Max(1, (int)mark.Column));
                 errors.Add(new YamlError(at, Describe(broken), LosesDocument: true));
@@ -71,8 +74,8 @@ public static partial class YamlReader
     }
 
     /// <summary>
-    /// Start of the first document at or after the line of the fault: "---" in the first column always begins one. It lies after
-    /// <paramref name="start"/>, so every round gets further.
+    /// Finds the first document that starts at or after the line of an error. "---" in the first column always starts a
+    /// document. The result is after <paramref name="start"/>, so the caller always makes progress.
     /// </summary>
     private static (int Start, int LinesBefore) NextDocument(string text, int start, int linesBefore, int line)
     {
@@ -98,7 +101,7 @@ public static partial class YamlReader
     private static bool IsMarker(ReadOnlySpan<char> line) =>
         line.StartsWith("---", StringComparison.Ordinal) && (line.Length == 3 || char.IsWhiteSpace(line[3]));
 
-    // The parser's own messages may quote the text at the fault, which may be a secret; only its kind of fault is told.
+    // The parser's messages may quote the file, which may contain secrets, so only the kind of error is reported.
     private static string Describe(YamlException broken) =>
         broken switch
         {
@@ -110,5 +113,5 @@ public static partial class YamlReader
         };
 }
 
-/// <summary>A limit of this reader was passed.</summary>
+/// <summary>The exception that is thrown when a document exceeds a limit of the YAML reader.</summary>
 internal sealed class YamlLimitException(Mark at, string message) : YamlException(at, at, message);

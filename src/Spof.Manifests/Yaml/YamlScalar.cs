@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Spof.Manifests.Yaml;
 
-/// <summary>A scalar: text with the types of the YAML 1.2 core schema on request.</summary>
+/// <summary>Represents a YAML scalar. Its text is converted on demand according to the YAML 1.2 core schema.</summary>
 public class YamlScalar : YamlNode
 {
     internal YamlScalar(YamlPlace at, string? tag, string value, bool isPlain, bool isBlock = false)
@@ -13,13 +13,13 @@ public class YamlScalar : YamlNode
         IsBlock = isBlock;
     }
 
-    /// <summary>True when written without quotes and not as a block, so that it may be a number, a boolean or null.</summary>
+    /// <summary>True if the scalar is neither quoted nor a block, so that it can be a number, a Boolean or null.</summary>
     public bool IsPlain { get; }
 
     /// <summary>True for a block scalar (<c>|</c> or <c>&gt;</c>), whose text starts on the line after the indicator.</summary>
     public bool IsBlock { get; }
 
-    /// <summary>The text itself, also that of a null scalar.</summary>
+    /// <summary>The raw text, which is available even for a null scalar.</summary>
     public string Value { get; }
 
     public override bool IsNull => IsPlain && Value is "" or "~" or "null" or "Null" or "NULL";

@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Yaml;
 
-/// <summary>A sequence of nodes.</summary>
+/// <summary>Represents a YAML sequence.</summary>
 public sealed class YamlSequence : YamlNode
 {
     private readonly IReadOnlyList<YamlNode> _items;

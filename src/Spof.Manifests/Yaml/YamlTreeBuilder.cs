@@ -4,7 +4,7 @@ using YamlDotNet.Core.Events;
 
 namespace Spof.Manifests.Yaml;
 
-/// <summary>Builds rows from parser events, one document after the other.</summary>
+/// <summary>Builds the rows of each <see cref="YamlDocument"/> in a stream from parser events.</summary>
 internal sealed class YamlTreeBuilder(
     string path,
     int linesBefore,
@@ -15,7 +15,7 @@ internal sealed class YamlTreeBuilder(
 {
     private readonly Dictionary<string, Anchored> _anchors = new(StringComparer.Ordinal);
 
-    /// <summary>Lists that children were read into, to be used again: there is one for each level at most.</summary>
+    /// <summary>A pool of reusable lists for child rows. It holds at most one list per nesting level.</summary>
     private readonly Stack<List<YamlRow>> _lists = new();
     private readonly List<YamlRow> _rows = [];
     private readonly List<string> _texts = [];
@@ -24,10 +24,11 @@ internal sealed class YamlTreeBuilder(
     private long _characters;
     private int _deepest;
 
-    /// <summary>Start of the last node that was read.</summary>
+    /// <summary>The start position of the last node that was read.</summary>
     public Mark ReadUpTo { get; private set; } = Mark.Empty;
 
-    /// <exception cref="YamlException">The text is broken or passes a limit; documents read so far are kept.</exception>
+    /// <summary>Reads all documents from the text.</summary>
+    /// <exception cref="YamlException">The text is invalid or exceeds a limit. The documents read so far are kept.</exception>
     public void ReadStream(TextReader text)
     {
         var parser = new Parser(text);
@@ -50,7 +51,7 @@ internal sealed class YamlTreeBuilder(
         }
     }
 
-    // On entry the parser stands on the node's first event, on return on its last one.
+    // On entry, the parser is positioned on the node's first event. On return, it is positioned on the node's last event.
     private YamlRow Node(Parser parser, int depth)
     {
         var start = parser.Current!;
@@ -122,7 +123,7 @@ internal sealed class YamlTreeBuilder(
         _characters += target.Characters;
         try
         {
-            // The alias shares its rows, but each reader of the document sees a copy.
+            // An alias shares the rows of its anchor, but consumers of the document process it as a full copy.
             budget?.Spend((target.Weight * Budget.StepsOfValue) + (target.Characters / Budget.CharactersAStep));
         }
         catch (EvaluationException failure)
@@ -172,12 +173,12 @@ internal sealed class YamlTreeBuilder(
             }
             else if (Add(value with { Key = key.Content, KeyLine = key.Line, KeyColumn = key.Column }, replaces: true))
             {
-                // Readers that accept a repeated key take the last one.
+                // Parsers that accept duplicate keys use the last value.
                 errors.Add(new YamlError(PositionOf(key), "YAML: a mapping has a duplicate key; the last value is used."));
             }
         }
 
-        // Own keys win over merged ones, and an earlier merge source over a later one (YAML merge key language-independent type).
+        // Explicit keys override merged keys, and earlier merge sources override later ones (YAML merge key specification).
         for (var i = 0; i < merged?.Count; i++)
         {
             Add(merged[i], replaces: false);
@@ -185,7 +186,7 @@ internal sealed class YamlTreeBuilder(
 
         return WithChildren(start, form, entries);
 
-        // True where the key was there before.
+        // Returns true if the key already existed.
         bool Add(in YamlRow entry, bool replaces)
         {
             var place = PlaceOf(entry.Key);
@@ -202,7 +203,7 @@ internal sealed class YamlTreeBuilder(
             return place >= 0;
         }
 
-        // Most mappings are short; only a long one is worth an index.
+        // Most mappings are small, so an index is built only for large ones.
         int PlaceOf(int key)
         {
             if (entries.Count < 8)
@@ -221,7 +222,7 @@ internal sealed class YamlTreeBuilder(
         }
     }
 
-    /// <summary>Adds the entries of what a merge key names.</summary>
+    /// <summary>Adds the entries of the mapping, or sequence of mappings, that a merge key refers to.</summary>
     private void Merge(YamlRow value, List<YamlRow> merged)
     {
         switch (value.Form)
@@ -253,7 +254,7 @@ internal sealed class YamlTreeBuilder(
         return parser.Current ?? throw new YamlException("Unexpected end of the file.");
     }
 
-    // On some broken input the scanner fails in its own workings instead of with a syntax error; to the reader it is the same.
+    // On some invalid input, the scanner throws an internal exception instead of a syntax error. Both are handled alike.
     private bool Advance(Parser parser)
     {
         try
@@ -276,7 +277,7 @@ internal sealed class YamlTreeBuilder(
         }
     }
 
-    /// <summary>The same text again has the same number: keys and most values of manifests repeat in every document.</summary>
+    /// <summary>Returns the index of a string in the string table. Keys and most values repeat in every document.</summary>
     private int NumberOf(string text)
     {
         _characters += text.Length;
@@ -303,10 +304,10 @@ internal sealed class YamlTreeBuilder(
 
     private SourcePosition PositionOf(in YamlRow row) => new(path, row.Line, row.Column);
 
-    /// <summary>A node that aliases may refer to.</summary>
-    /// <param name="Node">The node.</param>
-    /// <param name="Weight">Number of nodes in the subtree, aliases followed.</param>
-    /// <param name="Characters">Length of the texts in the subtree, aliases followed.</param>
-    /// <param name="Height">Longest way down the subtree, aliases followed; 1 for a scalar.</param>
+    /// <summary>Represents an anchored node that aliases can refer to.</summary>
+    /// <param name="Node">The row of the node.</param>
+    /// <param name="Weight">The number of nodes in the subtree, after expanding aliases.</param>
+    /// <param name="Characters">The total string length in the subtree, after expanding aliases.</param>
+    /// <param name="Height">The height of the subtree, after expanding aliases; 1 for a scalar.</param>
     private readonly record struct Anchored(YamlRow Node, int Weight, long Characters, int Height);
 }

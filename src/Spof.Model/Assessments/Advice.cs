@@ -40,12 +40,13 @@ public sealed record Advice
     /// <summary>The value for <c>spof fail --with-fix</c>, such as <c>standby:orders-db</c>.</summary>
     public required string Id { get; init; }
 
+    /// <summary>The kind of change.</summary>
     public required FixKind Kind { get; init; }
 
     /// <summary>The id of the component or failure domain to change.</summary>
     public required string NodeId { get; init; }
 
-    /// <summary>What to do with the component or domain. Several steps are given in their order.</summary>
+    /// <summary>The instructions for changing the component or failure domain. Multiple steps are listed in order.</summary>
     public required string Text { get; init; }
 
     /// <summary>The caveat to consider before the change.</summary>
@@ -95,6 +96,7 @@ public sealed record ChangeEffect
     public double WorthForCost => Worth / Math.Max(Cost, 0.01);
 }
 
+/// <summary>The availability improvement that a change gives one entry point.</summary>
 /// <param name="EntryPointId">The id of the entry point.</param>
 /// <param name="Mode">Reads or writes.</param>
 /// <param name="FromPercent">The estimated availability before the change, in percent.</param>
@@ -102,7 +104,7 @@ public sealed record ChangeEffect
 /// <param name="IsStated">True if the user specified all figures of the estimate before the change.</param>
 public sealed record AvailabilityGain(string EntryPointId, Mode Mode, double FromPercent, double ToPercent, bool IsStated = false)
 {
-    /// <summary>Minutes in a year of 365 days.</summary>
+    /// <summary>The saved downtime, in minutes per 365-day year.</summary>
     public double MinutesPerYear =>
         EntryPointAvailability.MinutesPerYear(FromPercent) - EntryPointAvailability.MinutesPerYear(ToPercent);
 }
@@ -110,6 +112,7 @@ public sealed record AvailabilityGain(string EntryPointId, Mode Mode, double Fro
 /// <summary>The changes to make with a given budget.</summary>
 public sealed record AdvicePlan
 {
+    /// <summary>The available budget, in the unit of the price list.</summary>
     public required double Budget { get; init; }
 
     /// <summary>The ids of the changes, in the order in which they were chosen.</summary>

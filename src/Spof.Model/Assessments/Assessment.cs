@@ -8,8 +8,10 @@ public sealed record Assessment
     /// <summary>The default value of <see cref="LeastCoverage"/>.</summary>
     public const double UsualLeastCoverage = 50;
 
+    /// <summary>The system that was analyzed.</summary>
     public required SystemModel System { get; init; }
 
+    /// <summary>The results for each deployment target.</summary>
     public ImmutableArray<TargetAssessment> Targets { get; init; } = [];
 
     /// <summary>The findings in order of rank. Fix the first one first.</summary>
@@ -45,16 +47,18 @@ public sealed record Assessment
 
             var isDeployed = System.IsProductionRead;
             var isUnread = System.Gaps.Any(g => g.Deploys is not null);
-            var standsIn = System.Targets.Any(t => t.StandsInFor is not null);
-            return LeastCoverage > 0
-                && (standsIn || (!isDeployed && isUnread) || (isDeployed && System.Coverage.Share * 100 < LeastCoverage))
-                    ? AnswerBasis.TooLittle
-                : isDeployed ? AnswerBasis.Deployment
-                : AnswerBasis.CodeAlone;
+            var hasFallbackTarget = System.Targets.Any(t => t.StandsInFor is not null);
+            if (LeastCoverage > 0 && (hasFallbackTarget || (isDeployed ? System.Coverage.Share * 100 < LeastCoverage : isUnread)))
+            {
+                return AnswerBasis.TooLittle;
+            }
+
+            return isDeployed ? AnswerBasis.Deployment : AnswerBasis.CodeAlone;
         }
     }
 }
 
+/// <summary>Specifies the kind of input that an assessment is based on.</summary>
 public enum AnswerBasis
 {
     /// <summary>The deployment was read with enough coverage for a conclusive result.</summary>
@@ -67,10 +71,13 @@ public enum AnswerBasis
     TooLittle,
 }
 
+/// <summary>The result of the analysis for one deployment target.</summary>
 public sealed record TargetAssessment
 {
+    /// <summary>The id of the deployment target.</summary>
     public required string TargetId { get; init; }
 
+    /// <summary>The minimal cut sets of each entry point, for each operation.</summary>
     public ImmutableArray<EntryPointAssessment> EntryPoints { get; init; } = [];
 
     /// <summary>The unresolved calls of each entry point that has any.</summary>
@@ -111,10 +118,13 @@ public enum Mode
     Start,
 }
 
+/// <summary>The minimal cut sets of one operation of an entry point.</summary>
 public sealed record EntryPointAssessment
 {
+    /// <summary>The id of the entry point.</summary>
     public required string EntryPointId { get; init; }
 
+    /// <summary>The operation that was analyzed.</summary>
     public required Mode Mode { get; init; }
 
     /// <summary>The minimal cut sets up to the requested order, smallest first.</summary>
@@ -132,6 +142,7 @@ public enum FailureClass
     Provider,
 }
 
+/// <summary>Specifies whether an outage is certain or depends on an unknown value.</summary>
 public enum Verdict
 {
     /// <summary>The entry point is down even with the best case for every unknown value.</summary>
@@ -176,6 +187,7 @@ public sealed record CutSet(
     }
 }
 
+/// <summary>Specifies the severity of a finding. <see cref="None"/> means that the finding is turned off.</summary>
 public enum FindingLevel
 {
     None,
@@ -190,8 +202,10 @@ public sealed record Finding
     /// <summary>The largest number of characters in a <see cref="Message"/>. Lists belong in the other members.</summary>
     public const int MaxMessageLength = Text.MessageText.MaxLength;
 
+    /// <summary>The id of the rule, such as <c>SPOF7010</c>.</summary>
     public required string RuleId { get; init; }
 
+    /// <summary>The severity.</summary>
     public required FindingLevel Level { get; init; }
 
     /// <summary>The reason for the severity; null in results of earlier versions.</summary>
@@ -203,13 +217,16 @@ public sealed record Finding
     /// <summary>The logical id of the component or failure domain that the finding is about.</summary>
     public required string NodeId { get; init; }
 
+    /// <summary>The display name of the component or failure domain.</summary>
     public required string NodeName { get; init; }
 
     /// <summary>The id of the deployment target; null for a finding that is based only on the code.</summary>
     public string? TargetId { get; init; }
 
+    /// <summary>The role of the deployment target in the analysis.</summary>
     public TargetRole TargetRole { get; init; }
 
+    /// <summary>The kind of the failure; null if the finding is not about one kind of failure.</summary>
     public FailureClass? Class { get; init; }
 
     /// <summary>The operations that fail, sorted.</summary>
@@ -243,11 +260,13 @@ public sealed record Finding
     /// <summary>The path of the failure: component ids from the failed component to an entry point.</summary>
     public ImmutableArray<string> Witness { get; init; } = [];
 
+    /// <summary>The confidence in the evidence for the finding.</summary>
     public required Confidence Confidence { get; init; }
 
+    /// <summary>Whether the outage is certain or depends on an unknown value.</summary>
     public required Verdict Verdict { get; init; }
 
-    /// <summary>What to do. The first sentence is the action; further sentences give details and caveats.</summary>
+    /// <summary>The recommended fix. The first sentence is the action; further sentences give details and caveats.</summary>
     public required string Fix { get; init; }
 
     /// <summary>
@@ -256,6 +275,7 @@ public sealed record Finding
     /// </summary>
     public string? Advice { get; init; }
 
+    /// <summary>The unknown values that the finding depends on.</summary>
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 
     /// <summary>
@@ -283,11 +303,15 @@ public sealed record Finding
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsInBaseline { get; init; }
 
-    /// <summary>True when the finding is about the failure of a component or a failure domain, alone or as one of a pair.</summary>
+    /// <summary>
+    /// True when the finding is about the failure of a component or a failure domain, alone or as one of a pair.
+    /// </summary>
     [JsonIgnore]
     public bool IsAboutFailure => Class is not null || RuleId is "SPOF7010" or "SPOF7011";
 
-    /// <summary>True when one failure certainly takes down requests or background work, and the finding is at least a warning.</summary>
+    /// <summary>
+    /// True when one failure certainly takes down requests or background work, and the finding is at least a warning.
+    /// </summary>
     [JsonIgnore]
     public bool StopsAlone =>
         this
@@ -308,21 +332,31 @@ public sealed record Finding
     [JsonIgnore]
     public Evidence? Place => ChangedLine ?? UsualPlace;
 
-    /// <summary>For a finding that a change causes, the changed line nearest to its evidence. It replaces the usual <see cref="Place"/>.</summary>
+    /// <summary>
+    /// The changed line nearest to the evidence if a change caused the finding. It overrides <see cref="Place"/>.
+    /// </summary>
     [JsonIgnore]
     public Evidence? ChangedLine { get; init; }
 
-    private Evidence? UsualPlace =>
-        Class is null or FailureClass.ThirdParty
-        || (Class is FailureClass.Instance && NodeId.StartsWith("host:", StringComparison.Ordinal))
-            ? Chain.FirstOrDefault()
-            : (
+    private Evidence? UsualPlace
+    {
+        get
+        {
+            if (
+                Class is null or FailureClass.ThirdParty
+                || (Class is FailureClass.Instance && NodeId.StartsWith("host:", StringComparison.Ordinal))
+            )
+            {
+                return Chain.FirstOrDefault();
+            }
+
+            var manifestEvidence =
                 Class is FailureClass.Instance
                     ? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Manifest)
-                    : Chain.FirstOrDefault(e => e.Layer == EvidenceLayer.Manifest)
-            )
-                ?? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Config)
-                ?? Chain.FirstOrDefault();
+                    : Chain.FirstOrDefault(e => e.Layer == EvidenceLayer.Manifest);
+            return manifestEvidence ?? Chain.LastOrDefault(e => e.Layer == EvidenceLayer.Config) ?? Chain.FirstOrDefault();
+        }
+    }
 
     /// <summary>True if the risk is accepted and the acceptance has not expired.</summary>
     public bool IsAccepted => Acceptance?.State == AcceptanceState.Accepted;
@@ -330,5 +364,6 @@ public sealed record Finding
     /// <summary>The priority, from 0 to 100. Findings are sorted by it, highest first.</summary>
     public double Rank { get; init; }
 
+    /// <summary>Additional rule-specific data, sorted by key.</summary>
     public ImmutableSortedDictionary<string, string> Properties { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 }

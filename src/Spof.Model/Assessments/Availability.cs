@@ -13,11 +13,13 @@ public sealed record AvailabilityAssessment
 /// <summary>An availability estimate. It does not include bad deployments, operator errors or overload.</summary>
 public sealed record EntryPointAvailability
 {
-    /// <summary>Minutes in a year of 365 days.</summary>
+    /// <summary>The number of minutes in a year of 365 days.</summary>
     public const double MinutesInYear = 365 * 24 * 60;
 
+    /// <summary>The id of the entry point.</summary>
     public required string EntryPointId { get; init; }
 
+    /// <summary>The operation that the estimate applies to.</summary>
     public required Mode Mode { get; init; }
 
     /// <summary>
@@ -65,11 +67,11 @@ public sealed record EntryPointAvailability
 /// <param name="Class">The kind of the failure.</param>
 /// <param name="NodeId">The id of the component or failure domain.</param>
 /// <param name="MinutesPerYear">The downtime that is saved if the component never fails, in minutes a year: P - P0.</param>
-/// <param name="Birnbaum">P1 - P0.</param>
-/// <param name="Criticality">(P - P0) / P.</param>
+/// <param name="Birnbaum">The Birnbaum importance: P1 - P0.</param>
+/// <param name="Criticality">The criticality importance: (P - P0) / P.</param>
 /// <param name="FussellVesely">The probability that the component is down, given that the entry point is down.</param>
-/// <param name="RiskAchievementWorth">P1 / P.</param>
-/// <param name="RiskReductionWorth">P / P0; null if only this component can take down the entry point.</param>
+/// <param name="RiskAchievementWorth">The ratio P1 / P.</param>
+/// <param name="RiskReductionWorth">The ratio P / P0; null if only this component can take down the entry point.</param>
 public sealed record AvailabilityShare(
     FailureClass Class,
     string NodeId,

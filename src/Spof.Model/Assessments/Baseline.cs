@@ -1,8 +1,8 @@
 namespace Spof.Model;
 
 /// <summary>
-/// The state of a system that a later scan is compared with: its findings, and what ran and was known. A baseline has no line
-/// numbers, so moved lines do not affect it.
+/// The state of a system that a later scan is compared with: its findings, its components and its unresolved inputs. A
+/// baseline has no line numbers, so moved lines do not affect it.
 /// </summary>
 /// <param name="Findings">The findings of the analyzed targets and of the code, sorted by rule and node.</param>
 /// <param name="EntryPoints">The entry points of the analyzed targets.</param>
@@ -31,7 +31,9 @@ public sealed record Baseline(
 /// <summary>A deployment target in a baseline.</summary>
 /// <param name="Id">The id of the target.</param>
 /// <param name="IsAnalyzed">True if its findings count for the gate.</param>
-/// <param name="Unknowns">The subjects of its <see cref="DeploymentTarget.Unknowns"/>, such as the id of a Service without pods.</param>
+/// <param name="Unknowns">
+/// The subjects of its <see cref="DeploymentTarget.Unknowns"/>, such as the id of a Service without pods.
+/// </param>
 public sealed record KnownTarget(string Id, bool IsAnalyzed, ImmutableArray<string> Unknowns);
 
 /// <summary>How much the entry points of tiers 0 to 2 depend on a component.</summary>
@@ -47,64 +49,66 @@ public enum ComponentUsage
     Required,
 }
 
-/// <summary>The facts about a <see cref="Component"/> that show whether a change removes it, disconnects it or weakens it.</summary>
+/// <summary>
+/// The facts about a <see cref="Component"/> that show whether a change removes it, disconnects it or weakens it.
+/// </summary>
 public sealed record KnownComponent
 {
-    /// <summary>The id of its deployment target.</summary>
+    /// <summary>The id of the component's deployment target.</summary>
     public required string TargetId { get; init; }
 
-    /// <summary>Its logical id.</summary>
+    /// <summary>The logical id of the component.</summary>
     public required string Id { get; init; }
 
-    /// <summary>Its name in reports.</summary>
+    /// <summary>The name of the component in reports.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Its other ids, such as those of its Services.</summary>
+    /// <summary>The other ids of the component, such as those of its Kubernetes Services.</summary>
     public ImmutableArray<string> Aliases { get; init; } = [];
 
-    /// <summary>What it is.</summary>
+    /// <summary>The kind of component.</summary>
     public required ComponentKind Kind { get; init; }
 
-    /// <summary>The ids of the projects whose code runs in it.</summary>
+    /// <summary>The ids of the projects whose code runs in the component.</summary>
     public ImmutableArray<string> Projects { get; init; } = [];
 
     /// <summary>False for a project that no manifest deploys.</summary>
     public required bool IsDeployed { get; init; }
 
-    /// <summary>How much the entry points depend on it.</summary>
+    /// <summary>The degree to which the entry points depend on the component.</summary>
     public required ComponentUsage Usage { get; init; }
 
-    /// <summary>True if requests from outside reach it, directly or through proxies.</summary>
+    /// <summary>True if external requests reach the component, directly or through proxies.</summary>
     public required bool IsPublic { get; init; }
 
-    /// <summary>True if it handles the requests, messages or jobs of an entry point.</summary>
+    /// <summary>True if the component handles the requests, messages or jobs of an entry point.</summary>
     public required bool IsEntryPoint { get; init; }
 
     /// <summary>The number of instances that always run; null if it is unknown.</summary>
     public int? Instances { get; init; }
 
-    /// <summary>True if it has several definitions, and one of them has 0 replicas.</summary>
+    /// <summary>True if the component has several definitions, and one of them has 0 replicas.</summary>
     public bool IsPartlyStopped { get; init; }
 
-    /// <summary>True if its replica count and its failover are known.</summary>
+    /// <summary>True if the replica count and the failover of the component are known.</summary>
     public required bool IsRedundancyKnown { get; init; }
 
-    /// <summary>The single failures that it is guaranteed to survive, of an instance, a host and a zone.</summary>
+    /// <summary>The kinds of single failure (instance, host or zone) that the component is guaranteed to survive.</summary>
     public ImmutableArray<FailureClass> Survives { get; init; } = [];
 
-    /// <summary>The kinds of failure domain, host and zone, of which one certainly takes it down.</summary>
+    /// <summary>The kinds of failure domain (host or zone) in which one failure certainly takes the component down.</summary>
     public ImmutableArray<FailureClass> ConfinedTo { get; init; } = [];
 
-    /// <summary>The number of other components that it is known to depend on.</summary>
+    /// <summary>The number of other components that the component is known to depend on.</summary>
     public required int Dependencies { get; init; }
 
-    /// <summary>The number of its <see cref="Component.RequiredObjects"/> that are declared.</summary>
+    /// <summary>The number of <see cref="Component.RequiredObjects"/> that are declared.</summary>
     public required int DeclaredObjects { get; init; }
 
-    /// <summary>Its <see cref="Component.RequiredObjects"/> that are missing, in words.</summary>
+    /// <summary>The descriptions of the <see cref="Component.RequiredObjects"/> that are missing.</summary>
     public ImmutableArray<string> MissingObjects { get; init; } = [];
 
-    /// <summary>Returns its id and its aliases.</summary>
+    /// <summary>Returns the id of the component, followed by its aliases.</summary>
     public IEnumerable<string> GetIds() => Aliases.Prepend(Id);
 }
 

@@ -1,6 +1,6 @@
 namespace Spof.Model;
 
-/// <summary>Whether the remaining instances can handle the load after one failure.</summary>
+/// <summary>The analysis of whether the remaining instances can handle the load after one failure.</summary>
 public sealed record CapacityAssessment
 {
     /// <summary>The factor that was applied to every load. 1 is the declared load, or the target load of an autoscaler.</summary>
@@ -13,9 +13,10 @@ public sealed record CapacityAssessment
     public ImmutableArray<Cascade> Cascades { get; init; } = [];
 }
 
-/// <summary>The instances of one component under load.</summary>
+/// <summary>The load on the instances of one component, before and after a failure.</summary>
 public sealed record GroupLoad
 {
+    /// <summary>The id of the component.</summary>
     public required string ComponentId { get; init; }
 
     /// <summary>The number of instances before the failure. An autoscaler counts with its minimum.</summary>
@@ -24,6 +25,7 @@ public sealed record GroupLoad
     /// <summary>The total load of all instances; null if it is unknown.</summary>
     public decimal? Load { get; init; }
 
+    /// <summary>The unit of the load, such as "rps" or "cores".</summary>
     public string? Unit { get; init; }
 
     /// <summary>The load before the failure, as a share of the guaranteed capacity.</summary>
@@ -44,13 +46,14 @@ public sealed record GroupLoad
     /// </summary>
     public LoadVerdict? Verdict { get; init; }
 
-    /// <summary>The smallest margin of these failures.</summary>
+    /// <summary>The smallest <see cref="SurvivorLoad.Margin"/> of the analyzed failures.</summary>
     public decimal? Margin { get; init; }
 
     /// <summary>The reason why the load is unknown; null if it is known.</summary>
     public string? UnknownReason { get; init; }
 }
 
+/// <summary>Specifies whether the instances that remain after a failure can handle the load.</summary>
 public enum LoadVerdict
 {
     /// <summary>The remaining instances can handle the load.</summary>
@@ -66,6 +69,7 @@ public enum LoadVerdict
     Unknown,
 }
 
+/// <summary>The load on the instances that remain after one failure.</summary>
 /// <param name="Class">The kind of the failure: one instance, one host or one zone.</param>
 /// <param name="Lost">The number of instances that certainly fail.</param>
 /// <param name="Utilisation">

@@ -1,12 +1,14 @@
 namespace Spof.Model;
 
-/// <summary>The ids of the rules about a change. Only a comparison with a <see cref="Baseline"/> has their findings.</summary>
+/// <summary>
+/// The ids of the rules that report on a change. They apply only in a comparison with a <see cref="Baseline"/>.
+/// </summary>
 public static class ChangeRules
 {
     /// <summary>The change removes, stops or disconnects something that is still required.</summary>
     public const string Outage = "SPOF7070";
 
-    /// <summary>The change makes a fact unknown. An open finding of this rule makes the gate inconclusive.</summary>
+    /// <summary>The change makes a fact unknown. An unaccepted finding of this rule makes the gate inconclusive.</summary>
     public const string NewUnknown = "SPOF7071";
 
     /// <summary>The change removes redundancy.</summary>

@@ -10,34 +10,42 @@ public static class Downtime
     private const double MinutesInHour = 60;
     private const double MinutesInDay = 24 * MinutesInHour;
 
+    /// <summary>Formats a duration exactly if the user specified the figures, and approximately otherwise.</summary>
     /// <param name="minutes">The duration in minutes.</param>
     /// <param name="isStated">True if the user specified all figures of the estimate.</param>
     public static string Text(double minutes, bool isStated) => isStated ? Exact(minutes) : About(minutes);
 
-    /// <summary>Such as "about 4 hours a year"; "unknown" for null.</summary>
+    /// <summary>Formats a yearly downtime, such as "about 4 hours a year". Returns "unknown" for null.</summary>
     /// <inheritdoc cref="Text"/>
     public static string InYear(double? minutes, bool isStated) =>
         minutes is { } known ? Text(known, isStated) + " a year" : "unknown";
 
-    /// <summary>Such as "40 seconds", "12 minutes", "4.4 hours" or "131 hours".</summary>
+    /// <summary>Formats a duration, such as "40 seconds", "12 minutes", "4.4 hours" or "131 hours".</summary>
     public static string Exact(double minutes) =>
-        minutes < 1 ? In(minutes * 60, "second")
-        : minutes < MinutesInHour ? In(minutes, "minute")
-        : In(minutes / MinutesInHour, "hour");
+        minutes switch
+        {
+            < 1 => In(minutes * 60, "second"),
+            < MinutesInHour => In(minutes, "minute"),
+            _ => In(minutes / MinutesInHour, "hour"),
+        };
 
-    /// <summary>Such as "less than a minute", "about 40 minutes", "about 4 hours" or "about 5 days".</summary>
+    /// <summary>Formats a rounded duration, such as "less than a minute", "about 40 minutes" or "about 5 days".</summary>
     public static string About(double minutes)
     {
         var rounded = OneDigit(minutes);
-        return rounded < 1
-            ? "less than a minute"
-            : "about "
-                + (
-                    rounded < MinutesInHour ? In(rounded, "minute")
-                    : OneDigit(minutes / MinutesInHour) is var hours && hours * MinutesInHour < 2 * MinutesInDay
-                        ? In(hours, "hour")
-                    : In(OneDigit(minutes / MinutesInDay), "day")
-                );
+        if (rounded < 1)
+        {
+            return "less than a minute";
+        }
+
+        if (rounded < MinutesInHour)
+        {
+            return "about " + In(rounded, "minute");
+        }
+
+        var hours = OneDigit(minutes / MinutesInHour);
+        return "about "
+            + (hours * MinutesInHour < 2 * MinutesInDay ? In(hours, "hour") : In(OneDigit(minutes / MinutesInDay), "day"));
     }
 
     private static double OneDigit(double value) =>

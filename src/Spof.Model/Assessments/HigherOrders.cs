@@ -6,8 +6,10 @@ namespace Spof.Model;
 /// </summary>
 public sealed record HigherOrderCutSets
 {
+    /// <summary>The id of the entry point.</summary>
     public required string EntryPointId { get; init; }
 
+    /// <summary>The operation that was analyzed.</summary>
     public required Mode Mode { get; init; }
 
     /// <summary>
@@ -22,6 +24,7 @@ public sealed record HigherOrderCutSets
     public string? WhyNotComputed { get; init; }
 }
 
-/// <param name="Order">The number of failures.</param>
+/// <summary>The number of minimal cut sets of one order.</summary>
+/// <param name="Order">The number of failures in each cut set.</param>
 /// <param name="Sets">The number of minimal cut sets, capped at the maximum value of the type.</param>
 public sealed record CutSetCount(int Order, ulong Sets);

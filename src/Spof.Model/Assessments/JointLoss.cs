@@ -24,11 +24,13 @@ public enum JointCause
 /// <summary>The blast radius of a failure domain, a third party or a shared resource.</summary>
 public sealed record JointLoss
 {
+    /// <summary>The cause that the affected instances share.</summary>
     public required JointCause Cause { get; init; }
 
     /// <summary>The id of the failure domain, component, image, configuration object or file.</summary>
     public required string NodeId { get; init; }
 
+    /// <summary>The display name of the failure domain, third party or shared resource.</summary>
     public required string Name { get; init; }
 
     /// <summary>The ids of the components that the failure takes down directly, sorted.</summary>

@@ -3,6 +3,7 @@ namespace Spof.Model;
 /// <summary>The retries and waits that one request to an entry point can cause when a dependency fails or hangs.</summary>
 public sealed record RequestAssessment
 {
+    /// <summary>The id of the entry point.</summary>
     public required string EntryPointId { get; init; }
 
     /// <summary>The component that can receive the most calls for one request; null if none is called more than once.</summary>
@@ -34,6 +35,7 @@ public sealed record RequestAssessment
 /// <param name="Path">The worst path, from the entry point to the component.</param>
 public sealed record CallMultiplication(string ComponentId, double Calls, double Factor, ImmutableArray<CallHop> Path);
 
+/// <summary>A call from one component to another on a request path.</summary>
 /// <param name="FromId">The id of the calling component.</param>
 /// <param name="ToId">The id of the called component.</param>
 /// <param name="Attempts">The maximum number of attempts for one call.</param>

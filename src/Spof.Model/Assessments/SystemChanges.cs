@@ -12,6 +12,7 @@ public sealed record SystemChanges
     /// </summary>
     public ImmutableArray<DowntimeChange> Downtimes { get; init; } = [];
 
+    /// <summary>The components that were added or removed, or whose instance count changed.</summary>
     public ImmutableArray<PartChange> Parts { get; init; } = [];
 
     /// <summary>
@@ -25,16 +26,18 @@ public sealed record SystemChanges
     /// </summary>
     public ImmutableArray<Gap> Broken { get; init; } = [];
 
-    /// <summary>The errors and warnings that the change would have with the baseline's <c>spof.yml</c>, but not with its own.</summary>
+    /// <summary>
+    /// The errors and warnings that the change would have with the baseline's <c>spof.yml</c>, but not with its own.
+    /// </summary>
     public ImmutableArray<Finding> Hidden { get; init; } = [];
 
-    /// <summary>The settings of the gate that the change relaxes, in words, such as "gate.failOn from error to none".</summary>
+    /// <summary>Describes each gate setting that the change relaxes, such as "gate.failOn from error to none".</summary>
     public ImmutableArray<string> RelaxedSettings { get; init; } = [];
 
     /// <summary>The paths of the deployment files that the change edits and the scan does not read completely.</summary>
     public ImmutableArray<string> UnreadEdits { get; init; } = [];
 
-    /// <summary>The changes of errors and warnings.</summary>
+    /// <summary>The changes of findings whose severity is or was warning or error.</summary>
     public IEnumerable<FindingChange> Notable => Findings.Where(c => c.Level >= FindingLevel.Warning);
 
     /// <summary>True if the change needs a reviewer's attention.</summary>
@@ -57,6 +60,7 @@ public sealed record SystemChanges
         && !Parts.Any(p => p is { Before: null, IsThirdParty: true });
 }
 
+/// <summary>Specifies how a finding differs from the baseline.</summary>
 public enum ChangeKind
 {
     /// <summary>The finding is new, or its risk is no longer accepted.</summary>
@@ -73,12 +77,15 @@ public enum ChangeKind
 
     /// <summary>The finding has a lower severity.</summary>
     Better,
+
+    /// <summary>The finding is no longer reported.</summary>
     Gone,
 
     /// <summary>The finding has moved to another file.</summary>
     Moved,
 }
 
+/// <summary>A difference between a finding and the baseline.</summary>
 /// <param name="Kind">The kind of change.</param>
 /// <param name="Now">The current finding; null if it is resolved.</param>
 /// <param name="Before">The finding in the baseline; null if the baseline does not contain it.</param>
@@ -95,12 +102,14 @@ public sealed record FindingChange(ChangeKind Kind, Finding? Now, KnownFinding? 
     public string NodeName => Now?.NodeName ?? Before!.NodeName;
 }
 
+/// <summary>A change in the estimated downtime of an entry point.</summary>
 /// <param name="EntryPoint">The name of the entry point.</param>
 /// <param name="Before">The downtime in the baseline, in minutes a year; null without an estimate.</param>
 /// <param name="Now">The current downtime, in minutes a year; null without an estimate.</param>
 /// <param name="IsStated">True if the user specified all figures of both estimates.</param>
 public sealed record DowntimeChange(string EntryPoint, double? Before, double? Now, bool IsStated)
 {
+    /// <summary>True if the downtime increased or can no longer be estimated.</summary>
     public bool IsWorse => Now is null || Now > Before;
 }
 

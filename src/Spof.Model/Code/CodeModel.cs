@@ -2,7 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>What reading the C# side of a repository gave: projects, what they depend on, and what the code rules say.</summary>
+/// <summary>
+/// The result of analyzing the C# code of a repository: its projects, their dependencies and the code findings.
+/// </summary>
 public sealed record CodeModel
 {
     public ImmutableArray<CodeProject> Projects { get; init; } = [];
@@ -12,12 +14,13 @@ public sealed record CodeModel
 
     public ImmutableArray<CodeFinding> Findings { get; init; } = [];
 
-    /// <summary>What code rules leave to those who know how the code is deployed.</summary>
+    /// <summary>The findings that can be decided only when the deployment of the code is known.</summary>
     public ImmutableArray<OpenFinding> OpenFindings { get; init; } = [];
 
+    /// <summary>The inputs that could not be read completely.</summary>
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
-    /// <summary>What reading took for granted, such as findings that the code itself accepts.</summary>
+    /// <summary>The assumptions that the code analysis made, for example about findings that are accepted in code.</summary>
     public ImmutableArray<Assumption> Assumptions { get; init; } = [];
 
     /// <summary>The domains that the projects list in <c>spof.internal_domains</c>.</summary>
@@ -29,7 +32,7 @@ public sealed record CodeModel
     public static CodeModel Empty { get; } = new();
 }
 
-/// <summary>What a project builds.</summary>
+/// <summary>Specifies the kind of output that a project builds.</summary>
 public enum ProjectKind
 {
     Unknown,
@@ -41,14 +44,17 @@ public enum ProjectKind
     Client,
     AppHost,
 
-    /// <summary>A program that builds or deploys the others.</summary>
+    /// <summary>A program that builds or deploys other projects.</summary>
     Tool,
 }
 
-/// <summary>One C# project.</summary>
+/// <summary>Represents a C# project.</summary>
 public sealed record CodeProject
 {
-    /// <summary>Logical id, <c>code:&lt;assembly&gt;</c>; where several projects build that assembly, <c>code:&lt;path without extension&gt;</c>.</summary>
+    /// <summary>
+    /// The logical id: <c>code:&lt;assembly&gt;</c>, or <c>code:&lt;path without extension&gt;</c> if several projects have the
+    /// same assembly name.
+    /// </summary>
     public required string Id { get; init; }
 
     public required string AssemblyName { get; init; }
@@ -60,13 +66,13 @@ public sealed record CodeProject
 
     public ProjectKind Kind { get; init; }
 
-    /// <summary>Paths of the projects that it references directly, relative to the scanned root.</summary>
+    /// <summary>The paths of the directly referenced projects, relative to the scanned root.</summary>
     public ImmutableArray<string> References { get; init; } = [];
 
-    /// <summary>Ids of the packages that its project file references.</summary>
+    /// <summary>The ids of the packages that the project file references.</summary>
     public ImmutableArray<string> Packages { get; init; } = [];
 
-    /// <summary>Paths of the solutions that list it, relative to the scanned root.</summary>
+    /// <summary>The paths of the solutions that contain the project, relative to the scanned root.</summary>
     public ImmutableArray<string> Solutions { get; init; } = [];
 
     /// <summary>The dependencies of this project's own code. A deployable project also has those of its references.</summary>
@@ -78,14 +84,15 @@ public sealed record CodeProject
     /// </summary>
     public ImmutableArray<string> SupersededDependencies { get; init; } = [];
 
-    /// <summary>The dependencies that no entry calls and that the program registers only under some settings.</summary>
+    /// <summary>The dependencies that the program registers only under some settings, and that no route or job calls.</summary>
     public ImmutableArray<ConditionalDependency> ConditionalDependencies { get; init; } = [];
 
+    /// <summary>The in-process state that the project's code holds.</summary>
     public ImmutableArray<StateHolder> State { get; init; } = [];
 
     /// <summary>
-    /// Its routes, consumers and jobs with their dependencies, sorted by name. Empty for a library, whose code runs in its
-    /// programs.
+    /// The routes, consumers and jobs of the program with their dependencies, sorted by name. Empty for a library, whose code
+    /// is attributed to the programs that reference it.
     /// </summary>
     public ImmutableArray<ProgramEntry> Entries { get; init; } = [];
 
@@ -96,41 +103,45 @@ public sealed record CodeProject
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AsksForQuorumQueues { get; init; }
 
-    /// <summary>The first endpoint that a gateway handles itself; null if there is none or the program is not a gateway.</summary>
+    /// <summary>
+    /// The first endpoint that a gateway handles itself; null if there is none or the program is not a gateway.
+    /// </summary>
     public Evidence? OwnEndpoint { get; init; }
 
-    /// <summary>Values of its configuration files (<c>appsettings*.json</c>, <c>{App}.settings*.json</c>), base first.</summary>
+    /// <summary>The configuration files (<c>appsettings*.json</c>, <c>{App}.settings*.json</c>), base file first.</summary>
     public ImmutableArray<ConfigurationFile> Configuration { get; init; } = [];
 
+    /// <summary>The statistics that show how completely the project was loaded.</summary>
     public LoadQuality Load { get; init; } = new();
 }
 
-/// <summary>How well a project could be loaded.</summary>
+/// <summary>Describes how completely a project was loaded.</summary>
 public sealed record LoadQuality
 {
-    /// <summary>The loader that read it: source, exact or binlog.</summary>
+    /// <summary>The loader that read the project: "source", "exact" or "binlog".</summary>
     public string Loader { get; init; } = "source";
 
     /// <summary>
-    /// The reason why it was read from source despite --exact or --binlog, such as "the SDK cannot evaluate the project";
-    /// otherwise null.
+    /// The reason why the project was read from source despite --exact or --binlog, such as "the SDK cannot evaluate the
+    /// project"; otherwise null.
     /// </summary>
     public string? LoaderReason { get; init; }
 
+    /// <summary>The number of C# files.</summary>
     public int Files { get; init; }
 
-    /// <summary>Packages whose assemblies were found.</summary>
+    /// <summary>The number of packages whose assemblies were found.</summary>
     public int PackagesResolved { get; init; }
 
     /// <summary>
-    /// The referenced packages that the project's own restore chose, as <c>id/version</c>. Its assets file lists their dependencies.
-    /// Empty if the loader is not "source".
+    /// The referenced packages that the project's own restore chose, as <c>id/version</c>. Its assets file lists their
+    /// dependencies. Empty if the loader is not "source".
     /// </summary>
     public ImmutableArray<string> PackagesRestored { get; init; } = [];
 
     /// <summary>
-    /// The packages, with their dependencies, that were not restored for this project but are in the machine's NuGet folder in exactly
-    /// the requested version, as <c>id/version</c>.
+    /// The packages, with their dependencies, that were not restored for this project but are in the machine's NuGet folder in
+    /// exactly the requested version, as <c>id/version</c>.
     /// </summary>
     public ImmutableArray<string> PackagesLocal { get; init; } = [];
 
@@ -146,15 +157,17 @@ public sealed record LoadQuality
     /// <summary>The number of examined calls that were bound to a symbol.</summary>
     public int Bound { get; init; }
 
-    /// <summary>The number of unbound calls that were matched by their name, their arguments and the file's using directives.</summary>
+    /// <summary>
+    /// The number of unbound calls that were matched by their name, their arguments and the file's using directives.
+    /// </summary>
     public int MatchedByName { get; init; }
 
-    /// <summary>Calls that may name an endpoint and tell nothing.</summary>
+    /// <summary>The number of examined calls that could be neither bound nor matched by name.</summary>
     [JsonIgnore]
     public int Unknown => Candidates - Bound - MatchedByName;
 }
 
-/// <summary>Names of what a client talks to that code here tells apart. Each server that a library is known for has one; there are more than these.</summary>
+/// <summary>The technology ids that the analysis treats specially. Library models define further ids.</summary>
 public static class Technology
 {
     public const string Http = "http";
@@ -164,8 +177,8 @@ public static class Technology
     public const string Redis = "redis";
 
     /// <summary>
-    /// A call through the sidecar of Dapr, followed by the building block as the type of a component begins with it. The host of its address is the name of the
-    /// component, app or actor.
+    /// The prefix for calls through the Dapr sidecar. The name of the building block follows, spelled as in a Dapr component
+    /// type. The host in the address of such a call is the name of the component, app or actor.
     /// </summary>
     public const string Dapr = "dapr.";
     public const string DaprApp = Dapr + "invoke";
@@ -184,34 +197,40 @@ public sealed record CustomServer(string Product, ComponentKind Kind);
 /// <summary>A dependency in code: a client, a connection or a registration.</summary>
 public sealed record CodeDependency
 {
-    /// <summary>Logical id, <c>code:&lt;assembly&gt;/&lt;client or type&gt;</c>.</summary>
+    /// <summary>The logical id: <c>code:&lt;assembly&gt;/&lt;client or type&gt;</c>.</summary>
     public required string Id { get; init; }
 
-    /// <summary>What kind of thing the client talks to, such as "http", "postgreSql" or "rabbitMq"; see <see cref="Model.Technology"/>.</summary>
+    /// <summary>The kind of server, such as "http", "postgreSql" or "rabbitMq". See <see cref="Model.Technology"/>.</summary>
     public required string Technology { get; init; }
 
     /// <summary>The server that a custom library model declares. Null for a built-in technology.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public CustomServer? CustomServer { get; init; }
 
-    /// <summary>Name of the client: typed client, named client, context type, or the containing type of an ad-hoc client.</summary>
+    /// <summary>
+    /// The name of the typed client, named client or context type, or of the type that creates an ad hoc client.
+    /// </summary>
     public required string Name { get; init; }
 
+    /// <summary>The address that the client connects to.</summary>
     public required CodeAddress Address { get; init; }
 
+    /// <summary>The retries, timeouts and other resilience measures of the client.</summary>
     public Resilience Resilience { get; init; } = new();
 
+    /// <summary>The effect on the caller when the dependency is unavailable.</summary>
     public Strength Strength { get; init; } = Strength.Unknown;
 
     /// <summary>
-    /// Ids of the dependencies in this project for which this one is the fallback. Its strength describes what happens when
-    /// it also fails: hard means that the caller fails when this one and one of those are unavailable.
+    /// The ids of the dependencies in this project for which this one is the fallback. <see cref="Strength"/> then describes
+    /// what happens when the fallback also fails: hard means that the caller fails when both are unavailable.
     /// </summary>
     public ImmutableArray<string> AlternativeTo { get; init; } = [];
 
+    /// <summary>Whether the code reads from the dependency, writes to it, or both.</summary>
     public Access Access { get; init; } = Access.Both;
 
-    /// <summary>Only <c>Startup</c> if it is used only at startup; both flags if it is also used later.</summary>
+    /// <summary>The phases in which the dependency is used. <c>Startup</c> alone means that it is not used later.</summary>
     public Phase Phase { get; init; } = Phase.Request;
 
     /// <summary>True if a gateway needs it only for requests that it handles itself, not for those that it forwards.</summary>
@@ -222,7 +241,9 @@ public sealed record CodeDependency
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsDirect { get; init; }
 
-    /// <summary>The configuration sections that an Aspire integration reads, highest precedence first; null for any other client.</summary>
+    /// <summary>
+    /// The configuration sections that an Aspire integration reads, highest precedence first; null for any other client.
+    /// </summary>
     public ImmutableArray<string>? Sections { get; init; }
 
     /// <summary>
@@ -235,7 +256,7 @@ public sealed record CodeDependency
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 }
 
-/// <summary>Where an address comes from.</summary>
+/// <summary>Specifies the source of an address in code.</summary>
 public enum AddressOrigin
 {
     Unknown,
@@ -243,7 +264,9 @@ public enum AddressOrigin
     /// <summary>A literal or constant in the code.</summary>
     Literal,
 
-    /// <summary>A configuration key, read by indexer, GetValue, GetSection, GetConnectionString or a bound options class.</summary>
+    /// <summary>
+    /// A configuration key, read by indexer, GetValue, GetSection, GetConnectionString or a bound options class.
+    /// </summary>
     ConfigurationKey,
 
     /// <summary>An environment variable read directly.</summary>
@@ -253,12 +276,12 @@ public enum AddressOrigin
     ServiceDiscovery,
 }
 
-/// <summary>The address of a dependency as the code states it.</summary>
+/// <summary>The address of a dependency as the code specifies it.</summary>
 public sealed record CodeAddress
 {
     public AddressOrigin Origin { get; init; }
 
-    /// <summary>Configuration key with ':' separators, or the name of the environment variable.</summary>
+    /// <summary>The configuration key with ':' separators, or the name of the environment variable.</summary>
     public string? Key { get; init; }
 
     /// <summary>The hosts in the code itself: in a literal, or in the default value of a configuration read.</summary>
@@ -267,18 +290,18 @@ public sealed record CodeAddress
     /// <summary>The key that is read if this one is not set; null if there is none.</summary>
     public CodeAddress? Otherwise { get; init; }
 
-    /// <summary>Why the address is not known.</summary>
+    /// <summary>The reason why the address is unknown; null if it is known.</summary>
     public string? UnknownReason { get; init; }
 
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 }
 
-/// <summary>One host of an address; never carries user names, passwords or keys.</summary>
-/// <param name="Host">Host name or address, lower case, without brackets or a trailing dot.</param>
-/// <param name="Port">Port when stated.</param>
-/// <param name="Scheme">URI scheme when stated.</param>
-/// <param name="Path">Path of a URI when it is longer than "/".</param>
-/// <param name="Database">Database name when stated.</param>
+/// <summary>Represents one host of an address. It never contains user names, passwords or keys.</summary>
+/// <param name="Host">The host name or IP address, in lower case, without brackets or a trailing dot.</param>
+/// <param name="Port">The port; null if none is specified.</param>
+/// <param name="Scheme">The URI scheme; null if none is specified.</param>
+/// <param name="Path">The URI path; null if it is empty or "/".</param>
+/// <param name="Database">The database name; null if none is specified.</param>
 public sealed record EndpointAddress(
     string Host,
     int? Port = null,
@@ -287,36 +310,40 @@ public sealed record EndpointAddress(
     string? Database = null
 )
 {
-    public override string ToString() =>
-        (Scheme is null ? "" : Scheme + "://")
-        + Host
-        + (Port is null ? "" : ":" + Port)
-        + Path
-        + (Database is null ? "" : $" (database {Database})");
+    public override string ToString()
+    {
+        var scheme = Scheme is null ? "" : Scheme + "://";
+        var port = Port is null ? "" : ":" + Port;
+        var database = Database is null ? "" : $" (database {Database})";
+        return scheme + Host + port + Path + database;
+    }
 }
 
 /// <summary>The resilience measures that apply to a call when its target is unavailable.</summary>
 public sealed record Resilience
 {
-    /// <summary>Null when the code does not show it.</summary>
+    /// <summary>Whether failed calls are retried; null if the code does not show it.</summary>
     public bool? HasRetry { get; init; }
 
+    /// <summary>Whether the call has a timeout; null if the code does not show it.</summary>
     public bool? HasTimeout { get; init; }
 
+    /// <summary>Whether the call has a circuit breaker; null if the code does not show it.</summary>
     public bool? HasCircuitBreaker { get; init; }
 
+    /// <summary>Whether the call is hedged; null if the code does not show it.</summary>
     public bool? HasHedging { get; init; }
 
-    /// <summary>Whether there is a fallback: a fallback strategy, a caught exception with a default value, a cached value or a queue.</summary>
+    /// <summary>Whether a fallback strategy, a default value in a catch block, a cache or a queue handles a failure.</summary>
     public bool? HasFallback { get; init; }
 
-    /// <summary>Number of retries when the code states or implies it.</summary>
+    /// <summary>The number of retries; null if the code neither specifies nor implies it.</summary>
     public int? Retries { get; init; }
 
-    /// <summary>Retries for each call that a retry budget allows when many fail; null without one.</summary>
+    /// <summary>The retries per call that a retry budget allows when many calls fail; null without a retry budget.</summary>
     public double? RetryRatio { get; init; }
 
-    /// <summary>Timeout of one attempt in seconds when the code states or implies it.</summary>
+    /// <summary>The timeout of one attempt, in seconds; null if the code neither specifies nor implies it.</summary>
     public double? TimeoutSeconds { get; init; }
 
     /// <summary>
@@ -328,13 +355,15 @@ public sealed record Resilience
     /// <summary>True if the call is known to have no timeout.</summary>
     public bool IsUnlimited { get; init; }
 
-    /// <summary>The documented default that applies because no timeout is set, such as "HttpClient.Timeout"; otherwise null.</summary>
+    /// <summary>
+    /// The documented default that applies because no timeout is set, such as "HttpClient.Timeout"; otherwise null.
+    /// </summary>
     public string? DefaultLimit { get; init; }
 
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 }
 
-/// <summary>What happens to the caller when the dependency is unavailable.</summary>
+/// <summary>Specifies the effect on the caller when a dependency is unavailable.</summary>
 public enum Strength
 {
     Unknown,
@@ -342,10 +371,11 @@ public enum Strength
     /// <summary>The caller fails.</summary>
     Hard,
 
-    /// <summary>The caller goes on with less: a local substitute, fire-and-forget, telemetry.</summary>
+    /// <summary>The caller continues with reduced function, as with a local fallback, fire-and-forget or telemetry.</summary>
     Soft,
 }
 
+/// <summary>Specifies whether a dependency is used for reads, writes or both.</summary>
 [Flags]
 public enum Access
 {
@@ -354,6 +384,7 @@ public enum Access
     Both = Read | Write,
 }
 
+/// <summary>Specifies the phases of a program's lifetime in which a dependency is used.</summary>
 [Flags]
 public enum Phase
 {
@@ -362,27 +393,31 @@ public enum Phase
     Background = 4,
 }
 
-/// <summary>State that lives in one process and has no other copy.</summary>
-/// <param name="Id">Logical id, <c>code:&lt;assembly&gt;/&lt;type&gt;</c>.</param>
-/// <param name="Name">Type and member, such as <c>CartStore._carts</c>.</param>
-/// <param name="Description">What it holds, such as "Dictionary&lt;string, Cart&gt;".</param>
+/// <summary>Represents state that exists only in the memory of one process.</summary>
+/// <param name="Id">The logical id: <c>code:&lt;assembly&gt;/&lt;type&gt;</c>.</param>
+/// <param name="Name">The type and member, such as <c>CartStore._carts</c>.</param>
+/// <param name="Description">A description of the content, such as "Dictionary&lt;string, Cart&gt;".</param>
 /// <param name="IsCritical">True for tier A of the definition in <c>docs/rules/SPOF4001.md</c>.</param>
-/// <param name="Evidence">Declaration, one insertion, one removal.</param>
+/// <param name="Evidence">The declaration, one insertion and one removal.</param>
 public sealed record StateHolder(string Id, string Name, string Description, bool IsCritical, ImmutableArray<Evidence> Evidence)
 {
-    /// <summary>A program has this state only if it runs one of these assemblies; empty if every program with its project has it.</summary>
+    /// <summary>
+    /// The assemblies that register the state. A program has it only if it runs one of them, or if this is empty.
+    /// </summary>
     public ImmutableArray<string> RegisteredBy { get; init; } = [];
 }
 
 /// <summary>A finding of a code rule (SPOF1xxx to 5xxx).</summary>
-/// <param name="RuleId">Rule id.</param>
+/// <param name="RuleId">The id of the rule.</param>
 /// <param name="Level">The severity that the rule assigned.</param>
-/// <param name="Message">What is wrong, in one sentence that stands alone.</param>
-/// <param name="Fix">What to do.</param>
-/// <param name="NodeId">Logical id of what it is about; of the third party or client where there is one.</param>
-/// <param name="ProjectId">The project it was found in; of several that compile the same file, the first.</param>
+/// <param name="Message">The problem, in one self-contained sentence.</param>
+/// <param name="Fix">The recommended fix.</param>
+/// <param name="NodeId">The logical id of the subject, which is the third party or client if there is one.</param>
+/// <param name="ProjectId">The id of the first project that compiles the file.</param>
 /// <param name="Evidence">The locations, the primary one first.</param>
-/// <param name="Properties">dependencyKind, host, category, clientName, configKey as far as known; projects where several compile the file.</param>
+/// <param name="Properties">
+/// The known values of dependencyKind, host, category, clientName and configKey, plus projects if several compile the file.
+/// </param>
 public sealed record CodeFinding(
     string RuleId,
     FindingLevel Level,
@@ -394,14 +429,14 @@ public sealed record CodeFinding(
     ImmutableSortedDictionary<string, string> Properties
 )
 {
-    /// <summary>Property of a finding whose severity the user has set, so that nothing that is known of the system changes it.</summary>
+    /// <summary>The property key that marks a user-configured severity. Facts about the deployment do not change it.</summary>
     public const string LevelStated = "levelStated";
 
-    /// <summary>True where the code suits one instance alone, and several run.</summary>
+    /// <summary>True if the code works only with a single instance, but the deployment runs several.</summary>
     [JsonIgnore]
     public bool IsReplicated { get; init; }
 
-    /// <summary>True where only app hosts and clusters run the code, and none of them has a probe that asks a path.</summary>
+    /// <summary>True if only AppHosts and clusters run the code, and none of them defines an HTTP probe.</summary>
     [JsonIgnore]
     public bool IsUnprobed { get; init; }
 

@@ -2,11 +2,15 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>One configuration file of a project.</summary>
-/// <param name="Path">Relative to the scanned root.</param>
-/// <param name="Environment">Environment of an overlay (<c>appsettings.Production.json</c>: "Production"); null for the base.</param>
-/// <param name="Settings">Its leaf values, keys with ':' separators, compared without case.</param>
-/// <param name="IsAppSpecific">True for <c>{App}.settings*.json</c> (.NET 10) and files that the code adds, which override <c>appsettings*.json</c>.</param>
+/// <summary>Represents a configuration file of a project.</summary>
+/// <param name="Path">The path, relative to the scanned root.</param>
+/// <param name="Environment">
+/// The environment, such as "Production" for <c>appsettings.Production.json</c>; null for a base file.
+/// </param>
+/// <param name="Settings">The leaf values. Keys have ':' separators and are case-insensitive.</param>
+/// <param name="IsAppSpecific">
+/// True for <c>{App}.settings*.json</c> (.NET 10) and for files that the code adds. They override <c>appsettings*.json</c>.
+/// </param>
 public sealed record ConfigurationFile(
     string Path,
     string? Environment,
@@ -14,44 +18,47 @@ public sealed record ConfigurationFile(
     bool IsAppSpecific = false
 );
 
-/// <summary>A named value of configuration or environment, parsed for endpoints; the raw text is never shown nor written.</summary>
+/// <summary>A configuration or environment value with its parsed endpoints. The raw text is never displayed or stored.</summary>
 public sealed record Setting
 {
-    /// <summary>Configuration key with ':' separators, or the environment variable's name.</summary>
+    /// <summary>The configuration key with ':' separators, or the name of the environment variable.</summary>
     public required string Key { get; init; }
 
     /// <summary>The hosts named by the value.</summary>
     public ImmutableArray<EndpointAddress> Endpoints { get; init; } = [];
 
     /// <summary>
-    /// The value itself where it is plainly no secret (a short word, number, host or path under a key that does not speak of
-    /// secrets); null otherwise. Used to follow names such as "Production" or "orders-db"; never printed as it is and never written to a file.
+    /// The value if it is clearly not a secret: a short word, number, host or path under a key that does not suggest a secret.
+    /// Otherwise null. It is used to resolve names such as "Production" or "orders-db", and is never printed directly or stored.
     /// </summary>
     [JsonIgnore]
     public string? Plain { get; init; }
 
-    /// <summary>The value, including secrets, if it may be a connection string. It is used only to evaluate connection rules.</summary>
+    /// <summary>
+    /// The value, including secrets, if it may be a connection string. It is used only to evaluate connection rules.
+    /// </summary>
     internal string? ConnectionText { get; init; }
 
-    /// <summary>What may be shown of the value.</summary>
+    /// <summary>A redacted form of the value that is safe to display.</summary>
     public required string Display { get; init; }
 
     /// <summary>
-    /// True when the value came with a whole list that the workload takes over (<c>envFrom</c>, <c>env_file</c>), so that nothing shows
-    /// that the workload wants this one.
+    /// True if the workload imports the value as part of a list (<c>envFrom</c>, <c>env_file</c>), so it may not use the value.
     /// </summary>
     [JsonIgnore]
     public bool IsFromList { get; init; }
 
-    /// <summary>Why the value is not known (secret not in the repository, variable without default); null when it is.</summary>
+    /// <summary>The reason why the value is unknown, such as a secret outside the repository; null if it is known.</summary>
     public string? UnknownReason { get; init; }
 
-    /// <summary>Connection options that decide about failover, such as "failoverPartner" or "abortConnect=false"; no credentials.</summary>
+    /// <summary>The connection options that affect failover, such as "abortConnect=false". Credentials are excluded.</summary>
     public ImmutableArray<string> Options { get; init; } = [];
 
-    /// <summary>Seconds that one command of the connection may take, where the value states them; 0 when it may take any time.</summary>
+    /// <summary>The command timeout of the connection, in seconds; 0 for no timeout; null if none is specified.</summary>
     public double? CommandSeconds { get; init; }
 
-    /// <summary>The locations of the value, starting where it is used: the environment entry, then the ConfigMap, Secret or file.</summary>
+    /// <summary>
+    /// The locations of the value, starting where it is used: the environment entry, then the ConfigMap, Secret or file.
+    /// </summary>
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 }

@@ -1,14 +1,14 @@
 namespace Spof.Model;
 
-/// <summary>How well the C# of a system was read, over all its projects.</summary>
-/// <param name="ProjectsByLoader">Number of projects by the loader that read them: source, exact or binlog.</param>
-/// <param name="ReadFromSourceBecause">Number of projects that were read from source although a build was asked, by the reason.</param>
-/// <param name="Files">C# files.</param>
-/// <param name="PackagesStubbed">Different packages that reference assemblies of the tool stand in for.</param>
-/// <param name="PackagesMissing">Different packages that were not found, so that calls into them are told by their names at most.</param>
-/// <param name="Calls">Calls that may reach another service, by their name.</param>
-/// <param name="CallsBound">Of those, the ones that were bound to a symbol.</param>
-/// <param name="CallsMatchedByName">Of the others, the ones that were told by their names.</param>
+/// <summary>Summarizes how completely the C# projects of a system were loaded.</summary>
+/// <param name="ProjectsByLoader">The number of projects for each loader: "source", "exact" or "binlog".</param>
+/// <param name="ReadFromSourceBecause">The number of projects read from source although a build was requested, by reason.</param>
+/// <param name="Files">The number of C# files.</param>
+/// <param name="PackagesStubbed">The number of distinct packages that were replaced by the tool's reference assemblies.</param>
+/// <param name="PackagesMissing">The number of distinct packages not found. Calls into them can only be matched by name.</param>
+/// <param name="Calls">The number of calls whose name suggests that they may reach another service.</param>
+/// <param name="CallsBound">The number of those calls that were bound to a symbol.</param>
+/// <param name="CallsMatchedByName">The number of unbound calls that were matched by name.</param>
 public sealed record LoadSummary(
     ImmutableSortedDictionary<string, int> ProjectsByLoader,
     ImmutableSortedDictionary<string, int> ReadFromSourceBecause,

@@ -3,9 +3,11 @@ using System.Text.Json.Serialization;
 namespace Spof.Model;
 
 /// <summary>A location where a program sends messages to a broker or receives them from one.</summary>
-/// <param name="IsSent">True where it sends them.</param>
-/// <param name="Names">The queue, topic or type of message, and the exchanges that the queue is bound to; empty where the code does not show it.</param>
-/// <param name="At">Where it stands.</param>
+/// <param name="IsSent">True if the program sends the messages; false if it receives them.</param>
+/// <param name="Names">
+/// The queue, topic or message type, and the exchanges that the queue is bound to; empty if the code does not show them.
+/// </param>
+/// <param name="At">The location in code.</param>
 public sealed record MessageUse(bool IsSent, ImmutableArray<string> Names, Evidence At)
 {
     /// <summary>True if a message bus declares the consumer's queue automatically.</summary>
@@ -15,6 +17,6 @@ public sealed record MessageUse(bool IsSent, ImmutableArray<string> Names, Evide
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsTemporary { get; init; }
 
-    /// <summary>The setting that holds the name; null where there is none.</summary>
+    /// <summary>The configuration key that holds the queue or topic name; null if there is none.</summary>
     public string? Key { get; init; }
 }

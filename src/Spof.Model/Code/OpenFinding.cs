@@ -1,29 +1,32 @@
 namespace Spof.Model;
 
-/// <summary>What a code rule has to say once it is known how the code is deployed. Linking decides it.</summary>
-/// <param name="Finding">The finding as far as the code shows it.</param>
+/// <summary>A code finding that depends on how the code is deployed. It is decided when code and manifests are linked.</summary>
+/// <param name="Finding">The finding, based on the code alone.</param>
 public sealed record OpenFinding(CodeFinding Finding)
 {
-    /// <summary>What goes wrong already where several instances run, in one sentence; null where their number does not matter.</summary>
+    /// <summary>A sentence that describes the problem if several instances run; null if their number does not matter.</summary>
     public string? WithSeveralInstances { get; init; }
 
-    /// <summary>The path at which a volume that all instances share ends that; empty where the code does not show it, null where no volume does.</summary>
+    /// <summary>
+    /// The path at which a volume shared by all instances solves the problem. Empty if the code does not show the path; null if
+    /// a volume does not help.
+    /// </summary>
     public string? SharedPath { get; init; }
 
-    /// <summary>What a setting has to be for the code to run; null where no setting has a say.</summary>
+    /// <summary>The condition on a setting under which the code runs; null if it runs regardless of settings.</summary>
     public SettingCondition? When { get; init; }
 
-    /// <summary>The connection string that is to be judged; null where the rule is about none.</summary>
+    /// <summary>The connection to analyze; null if the rule is not about a connection string.</summary>
     public OpenConnection? Connection { get; init; }
 }
 
-/// <summary>A connection whose text a deployment may set.</summary>
-/// <param name="Address">Where the text is read from.</param>
-/// <param name="Driver">Who reads it.</param>
-/// <param name="Name">What the connection is called in a message.</param>
-/// <param name="Options">Failover settings that stand in the code beside it.</param>
-/// <param name="ExemptHosts">Hosts and suffixes that the user calls no single machine.</param>
-/// <param name="MessageFormat">The message of the rule, with places for arguments.</param>
+/// <summary>A connection that is analyzed after linking, because a deployment may set its connection string.</summary>
+/// <param name="Address">The source of the connection string.</param>
+/// <param name="Driver">The client library that parses the connection string.</param>
+/// <param name="Name">The name of the connection in messages.</param>
+/// <param name="Options">The failover options that are set in code.</param>
+/// <param name="ExemptHosts">The hosts and host suffixes that the user has declared not to be single machines.</param>
+/// <param name="MessageFormat">The composite format string of the rule's message.</param>
 public sealed record OpenConnection(
     CodeAddress Address,
     string Driver,

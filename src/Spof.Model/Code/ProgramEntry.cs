@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>What starts work in a program.</summary>
+/// <summary>Specifies the kind of trigger that starts work in a program.</summary>
 public enum EntryKind
 {
     /// <summary>An HTTP route: <c>GET /orders/{id}</c>.</summary>
@@ -14,7 +14,7 @@ public enum EntryKind
     /// <summary>A method that clients of a SignalR hub call: <c>hub OrderHub/Watch</c>.</summary>
     HubMethod,
 
-    /// <summary>What takes the messages of a queue or topic: <c>consume OrderPlacedConsumer</c>.</summary>
+    /// <summary>A consumer of a queue or topic: <c>consume OrderPlacedConsumer</c>.</summary>
     Consumer,
 
     /// <summary>Scheduled or queued work: <c>job Reminder.SendAsync</c>.</summary>
@@ -23,21 +23,21 @@ public enum EntryKind
     /// <summary>A hosted service that runs on its own: <c>background Cleaner</c>.</summary>
     Background,
 
-    /// <summary>Everything that happens before the program takes work: <c>start-up</c>.</summary>
+    /// <summary>The code that runs before the program accepts work: <c>start-up</c>.</summary>
     Startup,
 
-    /// <summary>A page that tells whether the program is well: <c>GET /health</c>.</summary>
+    /// <summary>A health check endpoint: <c>GET /health</c>.</summary>
     Health,
 
-    /// <summary>A class that a framework starts, and nothing that was read tells for which requests: <c>class Home</c>.</summary>
+    /// <summary>A class that a framework invokes for requests that could not be determined: <c>class Home</c>.</summary>
     Other,
 }
 
 /// <summary>A route, consumer, job or other start of work in a program, with its dependencies.</summary>
-/// <param name="Kind">What it is.</param>
+/// <param name="Kind">The kind of entry.</param>
 /// <param name="Name">The name, unique for its kind in the program: method and path, or the type that does the work.</param>
-/// <param name="Needs">Its dependencies, strongest first. Anything not listed is not called, except as noted in <see cref="Unknowns"/>.</param>
-/// <param name="At">Where it is declared; null where no file shows it.</param>
+/// <param name="Needs">The dependencies, strongest first. The list is complete unless <see cref="Unknowns"/> has items.</param>
+/// <param name="At">The declaration; null if it is not in a scanned file.</param>
 /// <param name="Unknowns">Call paths that could not be followed to their end, with the reason and the location.</param>
 public sealed record ProgramEntry(
     EntryKind Kind,
@@ -47,30 +47,36 @@ public sealed record ProgramEntry(
     ImmutableArray<Unknown> Unknowns
 )
 {
-    /// <summary>The program has the entry if one of these conditions holds. The list is empty if no setting decides that.</summary>
+    /// <summary>
+    /// The program has the entry if one of these conditions holds. The list is empty if no setting decides that.
+    /// </summary>
     public ImmutableArray<SettingCondition> When { get; init; } = [];
 }
 
 /// <summary>The effect of an unavailable dependency on one request, message or run, weakest first.</summary>
 public enum NeedLevel
 {
-    /// <summary>It was asked once, at start-up or at first use, and what it said is kept: a running program does not notice.</summary>
+    /// <summary>
+    /// The dependency is called once, at startup or first use, and the result is cached. Later outages have no effect.
+    /// </summary>
     Start,
 
-    /// <summary>It is asked, and the work goes on without.</summary>
+    /// <summary>The dependency is called, but the work continues if the call fails.</summary>
     Soft,
 
-    /// <summary>Whether it is asked, or what follows when it fails, is not known; <see cref="EntryNeed.Reason"/> says what would decide it.</summary>
+    /// <summary>
+    /// It is unknown whether the call is made or how its failure is handled. See <see cref="EntryNeed.Reason"/>.
+    /// </summary>
     Unknown,
 
     /// <summary>The work fails.</summary>
     Hard,
 }
 
-/// <summary>One dependency that an entry's work leads to.</summary>
-/// <param name="Dependency">Id of the <see cref="CodeDependency"/>, which is one of the program or of a project that it references.</param>
-/// <param name="Level">What happens without it.</param>
-/// <param name="Access">What the work does with it.</param>
+/// <summary>A dependency that a route, consumer or job reaches.</summary>
+/// <param name="Dependency">The id of a <see cref="CodeDependency"/> of the program or of a referenced project.</param>
+/// <param name="Level">The effect on the entry when the dependency is unavailable.</param>
+/// <param name="Access">Whether the entry reads from the dependency, writes to it, or both.</param>
 /// <param name="Reason">The reason why it is not a hard dependency; null if it is one.</param>
 /// <param name="Chain">The path from the entry to the remote call, with one location for each method on the way.</param>
 public sealed record EntryNeed(string Dependency, NeedLevel Level, Access Access, string? Reason, ImmutableArray<Evidence> Chain)
@@ -88,15 +94,17 @@ public sealed record EntryNeed(string Dependency, NeedLevel Level, Access Access
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsFallback { get; init; }
 
-    /// <summary>True if only the health check of an Aspire integration makes the call. A setting can disable that check.</summary>
+    /// <summary>
+    /// True if only the health check of an Aspire integration makes the call. A setting can disable that check.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfIntegration { get; init; }
 }
 
 /// <summary>A condition on the value of a setting.</summary>
-/// <param name="Key">Configuration key with ':' separators.</param>
+/// <param name="Key">The configuration key with ':' separators.</param>
 /// <param name="Values">The values, in lower case. An empty string means that the setting is not set.</param>
-/// <param name="IsOneOf">True where it has to be one of the values, false where it must be none of them.</param>
+/// <param name="IsOneOf">True if the setting must be one of the values; false if it must be none of them.</param>
 public sealed record SettingCondition(string Key, ImmutableArray<string> Values, bool IsOneOf)
 {
     /// <summary>A further condition that has to hold as well; null if there is none.</summary>

@@ -1,18 +1,23 @@
 namespace Spof.Model;
 
-/// <summary>What following the code of one program from its entries gives, through all projects that run in its process.</summary>
+/// <summary>The result of analyzing a program's call graph from its entries, across all projects in its process.</summary>
 public sealed record ProgramWork
 {
-    /// <summary>That of a library, in which nothing starts by itself.</summary>
+    /// <summary>The empty result for a library, which has no entries.</summary>
     public static ProgramWork None { get; } = new();
 
+    /// <inheritdoc cref="CodeProject.Entries"/>
     public ImmutableArray<ProgramEntry> Entries { get; init; } = [];
 
+    /// <inheritdoc cref="CodeProject.Messages"/>
     public ImmutableArray<MessageUse> Messages { get; init; } = [];
 
+    /// <inheritdoc cref="CodeProject.AsksForQuorumQueues"/>
     public bool AsksForQuorumQueues { get; init; }
 
-    /// <summary>The dependencies that only its call graph shows: Dapr components, and clients whose address depends on the caller.</summary>
+    /// <summary>
+    /// The dependencies that only its call graph shows: Dapr components, and clients whose address depends on the caller.
+    /// </summary>
     public ImmutableArray<CodeDependency> Dependencies { get; init; } = [];
 
     /// <inheritdoc cref="CodeProject.SupersededDependencies"/>

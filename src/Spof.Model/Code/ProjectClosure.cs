@@ -1,11 +1,11 @@
 namespace Spof.Model;
 
-/// <summary>A deployable depends on what its own code and all libraries that it references depend on.</summary>
+/// <summary>Finds transitive project references. A program has the dependencies of all libraries that it references.</summary>
 public sealed class ProjectClosure(ImmutableArray<CodeProject> projects)
 {
     private readonly Dictionary<string, CodeProject> _byPath = Index(projects);
 
-    /// <summary>The project and everything it references, itself first, then by path.</summary>
+    /// <summary>Returns the project, followed by all projects that it references transitively, in breadth-first order.</summary>
     public IEnumerable<CodeProject> WithReferences(CodeProject project)
     {
         var seen = new HashSet<string>(StringComparer.OrdinalIgnoreCase) { project.Path };

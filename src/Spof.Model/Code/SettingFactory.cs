@@ -1,15 +1,20 @@
 namespace Spof.Model;
 
-/// <summary>Turns a raw configuration or environment value into a <see cref="Setting"/> and drops whatever may be secret.</summary>
+/// <summary>
+/// Turns a raw configuration or environment value into a <see cref="Setting"/> and drops whatever may be secret.
+/// </summary>
 public static class SettingFactory
 {
     private const int MaxPlainLength = 128;
 
-    /// <param name="key">Configuration key with ':' separators, or the environment variable's name.</param>
-    /// <param name="raw">The value as written; it reaches no output.</param>
-    /// <param name="evidence">Where it stands; the text of each hop must already be free of the value.</param>
-    /// <param name="isSecret">True for values of a Kubernetes Secret and the like: only host, port and database are taken.</param>
-    /// <param name="isPartial">True if placeholders stand for parts of the value: only its addresses are taken, with their paths.</param>
+    /// <summary>Parses a raw value and creates a setting from the parts that are safe to keep.</summary>
+    /// <param name="key">The configuration key with ':' separators, or the name of the environment variable.</param>
+    /// <param name="raw">The value as written. It never appears in any output.</param>
+    /// <param name="evidence">The locations of the value. Their text must not contain the value.</param>
+    /// <param name="isSecret">
+    /// True for a value from a Kubernetes Secret or similar. Only host, port and database are kept.
+    /// </param>
+    /// <param name="isPartial">True if the value contains placeholders. Only its addresses and their paths are kept.</param>
     public static Setting Create(
         string key,
         string raw,
@@ -23,6 +28,8 @@ public static class SettingFactory
         var endpoints = TakesEndpoints(name, raw, parsed.Form) ? Convert(parsed.Endpoints, isSecret) : [];
         var options = endpoints.IsEmpty ? ImmutableArray<string>.Empty : [.. parsed.Options];
         var plain = isSecret || isPartial || !IsPlain(name, raw) ? null : raw.Trim();
+        var mayBeConnectionString = !endpoints.IsEmpty || raw.Contains('=', StringComparison.Ordinal);
+        var connectionString = mayBeConnectionString ? raw : plain;
         return new Setting
         {
             Key = key,
@@ -30,13 +37,13 @@ public static class SettingFactory
             Options = options,
             CommandSeconds = endpoints.IsEmpty ? null : parsed.CommandSeconds,
             Plain = plain,
-            ConnectionText = endpoints.IsEmpty && !raw.Contains('=', StringComparison.Ordinal) ? plain : raw,
+            ConnectionText = connectionString,
             Display = Show(name, raw, endpoints, options, plain),
             Evidence = evidence,
         };
     }
 
-    /// <summary>A setting whose value is not in the scanned files.</summary>
+    /// <summary>Creates a setting whose value is not in the scanned files.</summary>
     public static Setting Missing(string key, string reason, ImmutableArray<Evidence> evidence) =>
         new()
         {
@@ -65,7 +72,9 @@ public static class SettingFactory
         };
     }
 
-    /// <summary>"zipkin.tracing.svc.cluster.local" is a host under any key.</summary>
+    /// <summary>
+    /// Detects a Kubernetes Service name, such as "zipkin.tracing.svc.cluster.local", which is a host under any key.
+    /// </summary>
     private static bool IsClusterName(string raw) =>
         HostClassifier.Classify(raw.Trim(), HostContext.Empty).Class == HostClass.KubernetesService;
 

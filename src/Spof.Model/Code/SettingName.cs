@@ -2,13 +2,13 @@ using System.Collections.Concurrent;
 
 namespace Spof.Model;
 
-/// <summary>What the name of a setting says about its value.</summary>
-/// <param name="IsSecret">The value is a secret.</param>
-/// <param name="IsPassword">It is a password and nothing else, so that no shape of it makes it an endpoint.</param>
-/// <param name="IsUser">It names an account.</param>
-/// <param name="IsNeverEndpoint">It may look like an endpoint that the program calls, and is none.</param>
-/// <param name="SaysHost">A bare word is a host.</param>
-/// <param name="SpeaksOfVersion">"postgres:16" is an image.</param>
+/// <summary>Describes what the key of a setting implies about its value.</summary>
+/// <param name="IsSecret">True if the value is a secret.</param>
+/// <param name="IsPassword">True if the whole value is a password, so it is never parsed as an endpoint.</param>
+/// <param name="IsUser">True if the value is an account name.</param>
+/// <param name="IsNeverEndpoint">True if the program does not call the value, even if it looks like an endpoint.</param>
+/// <param name="SaysHost">True if a single word under this key is a host name.</param>
+/// <param name="SpeaksOfVersion">True if the key names an image, tag or version, so "postgres:16" is not a host and port.</param>
 internal sealed record SettingName(
     bool IsSecret,
     bool IsPassword,
@@ -20,10 +20,10 @@ internal sealed record SettingName(
 {
     private static readonly string[] PasswordWords = ["password", "passwd", "pwd", "passphrase", "pass", "pin"];
 
-    /// <summary>Thousands of workloads have settings of the same few names.</summary>
+    /// <summary>Caches the result for each key, because thousands of workloads use the same few keys.</summary>
     private static readonly ConcurrentDictionary<string, SettingName> Known = new(StringComparer.Ordinal);
 
-    /// <param name="key">Configuration key with ':' separators, or the environment variable's name.</param>
+    /// <summary>Classifies a configuration key with ':' separators, or the name of an environment variable.</summary>
     public static SettingName Read(string key) => Known.GetOrAdd(key, static key =>
         {
             var isSecret = Redaction.IsSecretKey(key);

@@ -1,6 +1,6 @@
 namespace Spof.Model;
 
-/// <summary>How sure a finding is: the confidence of its weakest hop.</summary>
+/// <summary>Specifies the confidence in a finding, which is determined by the weakest step of its evidence.</summary>
 public enum Confidence
 {
     Low,
@@ -9,11 +9,12 @@ public enum Confidence
     VeryHigh,
 }
 
-/// <summary>Derives the confidence of a chain from its hops.</summary>
+/// <summary>Derives the confidence of an evidence chain from its steps.</summary>
 public static class Confidences
 {
     /// <summary>
-    /// All hops declared: very high. Resolved through references: high. One hop inferred: medium. More than one: low.
+    /// Returns very high if all steps are declared, high if some are resolved through references, medium if one is inferred,
+    /// and low if several are inferred.
     /// </summary>
     public static Confidence WeakestHop(IEnumerable<Evidence> chain)
     {

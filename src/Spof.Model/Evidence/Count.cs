@@ -1,15 +1,15 @@
 namespace Spof.Model;
 
-/// <summary>A number that is exact, bounded or unknown.</summary>
-/// <param name="Min">Lower bound, or null when none is known.</param>
-/// <param name="Max">Upper bound, or null when none is known.</param>
-/// <param name="Reason">Why the number is not exact; null when it is.</param>
+/// <summary>Represents a number that is exact, bounded or unknown.</summary>
+/// <param name="Min">The inclusive lower bound; null if it is unknown.</param>
+/// <param name="Max">The inclusive upper bound; null if it is unknown.</param>
+/// <param name="Reason">The reason why the number is not exact; null if it is exact.</param>
 public sealed record Count(int? Min, int? Max, string? Reason = null)
 {
     /// <summary>True when both bounds are known and equal.</summary>
     public bool IsExact => Min is not null && Min == Max;
 
-    /// <summary>True when nothing at all is known.</summary>
+    /// <summary>True if neither bound is known.</summary>
     public bool IsUnknown => Min is null && Max is null;
 
     public static Count Exactly(int value) => new(value, value);

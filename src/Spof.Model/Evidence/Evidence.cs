@@ -1,6 +1,6 @@
 namespace Spof.Model;
 
-/// <summary>Which layer a piece of evidence comes from; a chain runs code → config → manifest.</summary>
+/// <summary>Specifies the source of a piece of evidence. An evidence chain runs from code to configuration to manifest.</summary>
 public enum EvidenceLayer
 {
     Code,
@@ -8,16 +8,16 @@ public enum EvidenceLayer
     Manifest,
 }
 
-/// <summary>How a fact or a hop between two facts was established, strongest first.</summary>
+/// <summary>Specifies how a fact or a link between two facts was established, strongest first.</summary>
 public enum Certainty
 {
-    /// <summary>It is written there.</summary>
+    /// <summary>The fact is written explicitly in a file.</summary>
     Declared,
 
-    /// <summary>It was followed through a reference (a key, a selector, a DNS name).</summary>
+    /// <summary>The fact was resolved through a reference, such as a key, a selector or a DNS name.</summary>
     Resolved,
 
-    /// <summary>It was concluded from a name or a likeness.</summary>
+    /// <summary>The fact was inferred from a name or from the similarity of names.</summary>
     Inferred,
 }
 
@@ -25,5 +25,5 @@ public enum Certainty
 /// <param name="Layer">Code, configuration or manifest.</param>
 /// <param name="At">File, line and column.</param>
 /// <param name="Text">A short excerpt from that location, with all secrets removed.</param>
-/// <param name="How">How the hop was established.</param>
+/// <param name="How">The way in which the step was established.</param>
 public sealed record Evidence(EvidenceLayer Layer, SourcePosition At, string Text, Certainty How = Certainty.Declared);

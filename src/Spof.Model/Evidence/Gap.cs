@@ -5,13 +5,13 @@ namespace Spof.Model;
 /// <summary>The effect of a gap on the result.</summary>
 public enum GapKind
 {
-    /// <summary>Left out by a wish of the user or by the rules of the format; the answer lacks nothing.</summary>
+    /// <summary>The input was skipped on request or by the rules of its format. The result is still complete.</summary>
     Note,
 
-    /// <summary>Belongs to the system and was not, or not wholly, read, because this version does not understand it.</summary>
+    /// <summary>The input is part of the system, but was not read completely because this version does not support it.</summary>
     Unread,
 
-    /// <summary>Belongs to the system and was not, or not wholly, read, because it is broken.</summary>
+    /// <summary>The input is part of the system, but was not read completely because it is invalid.</summary>
     Error,
 }
 
@@ -21,19 +21,19 @@ public enum GapSubject
     /// <summary>A file, a folder, or a part of one.</summary>
     Input,
 
-    /// <summary>A statement of a project file that takes a build to evaluate.</summary>
+    /// <summary>A statement in a project file that only a build can evaluate.</summary>
     ProjectStatement,
 
     /// <summary>Packages of a project that are not on this machine.</summary>
     Packages,
 
-    /// <summary>What it takes to render a chart or an overlay: values, or parts from elsewhere.</summary>
+    /// <summary>The values or external files that are required to render a chart or an overlay.</summary>
     Rendering,
 
     /// <summary>A whole repository of a merged system.</summary>
     Repository,
 
-    /// <summary>The workload that an autoscaler is for; another repository may hold it.</summary>
+    /// <summary>The workload that an autoscaler targets. Another repository may declare it.</summary>
     ScaleTarget,
 }
 
@@ -43,10 +43,13 @@ public enum GapSubject
 /// <param name="Kind">The effect on the result. All kinds except notes lower the coverage.</param>
 public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKind.Unread)
 {
-    /// <summary>The unsupported format that deploys all or part of the system, such as "Terraform"; null for any other gap.</summary>
+    /// <summary>
+    /// The unsupported format that deploys all or part of the system, such as "Terraform"; null for any other gap.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Deploys { get; init; }
 
+    /// <summary>The kind of input that is missing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public GapSubject Subject { get; init; }
 
@@ -54,11 +57,15 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsInternalError { get; init; }
 
-    /// <summary>True if a limit of the scan on steps, CPU time or memory caused the gap. The gate does not pass with such a gap.</summary>
+    /// <summary>
+    /// True if a limit of the scan on steps, CPU time or memory caused the gap. The gate does not pass with such a gap.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOverLimit { get; init; }
 
-    /// <summary>Of an autoscaler of the judged environment whose workload is missing: what it offers to other repositories.</summary>
+    /// <summary>
+    /// The scaling that an autoscaler without a workload in the analyzed environment offers to other repositories.
+    /// </summary>
     [JsonIgnore]
     public SharedName? Scale { get; init; }
 
@@ -72,7 +79,7 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore]
     public bool IsError => Kind == GapKind.Error;
 
-    /// <summary>A folder whose entries nobody can open; of its own path, so much is told as a reader can take in.</summary>
+    /// <summary>Creates the gap for a folder whose paths are too long to open. A long folder path is truncated.</summary>
     public static Gap OfTooLongPaths(string folder)
     {
         const int Told = 200;
@@ -87,43 +94,43 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
 
 /// <summary>A workload that a manifest declares and turns off.</summary>
 /// <param name="Id">The logical id of the workload.</param>
-/// <param name="State">How it is turned off, as the predicate of a sentence, such as "has 0 replicas".</param>
+/// <param name="State">A predicate that describes how it is turned off, such as "has 0 replicas".</param>
 public sealed record StoppedWorkload(string Id, string State)
 {
     /// <summary>The <see cref="State"/> of a workload that is scaled to zero.</summary>
     public const string NoReplicas = "has 0 replicas";
 
     /// <summary>Creates the note that reports the workload.</summary>
-    /// <param name="at">The setting that turns it off.</param>
-    /// <param name="subject">The workload in words, such as "Deployment 'orders'".</param>
+    /// <param name="at">The location of the setting that turns the workload off.</param>
+    /// <param name="subject">A description of the workload, such as "Deployment 'orders'".</param>
     public Gap ToGap(SourcePosition at, string subject) =>
         new(at, $"{subject} {State} and is not analyzed.", GapKind.Note) { Stopped = this };
 }
 
 /// <summary>A value that affects the result and is unknown, with the reason.</summary>
-/// <param name="What">What is not known, such as "replicas".</param>
-/// <param name="Reason">Why, such as "variable 'multi_az' has no default".</param>
+/// <param name="What">The name of the unknown value, such as "replicas".</param>
+/// <param name="Reason">The reason why it is unknown, such as "variable 'multi_az' has no default".</param>
 /// <param name="At">The location where the value is expected.</param>
 public sealed record Unknown(string What, string Reason, SourcePosition? At = null)
 {
-    /// <summary>How much a caller needs what it calls.</summary>
+    /// <summary>The <see cref="What"/> value for whether a dependency is hard or soft.</summary>
     public const string Strength = "strength";
 
-    /// <summary>The variables that a container takes from a list.</summary>
+    /// <summary>The <see cref="What"/> value for environment variables that a container imports as a list.</summary>
     public const string Environment = "environment";
 
-    /// <summary>Whether a workload runs at all.</summary>
+    /// <summary>The <see cref="What"/> value for whether a workload runs at all.</summary>
     public const string Running = "running";
 
-    /// <summary>How much work arrives at peak.</summary>
+    /// <summary>The <see cref="What"/> value for the peak load.</summary>
     public const string Load = "load";
 
-    /// <summary>Id of the workload or route that leads nobody knows where because of this; null where it decides something else.</summary>
+    /// <summary>The id of the workload or route whose destination is unknown because of this value; otherwise null.</summary>
     [JsonIgnore]
     public string? LeadsFrom { get; init; }
 }
 
 /// <summary>An assumption that the analysis makes because no input provides the fact.</summary>
-/// <param name="Id">Stable identifier in kebab case.</param>
+/// <param name="Id">A stable identifier in kebab case.</param>
 /// <param name="Text">The assumption in one sentence.</param>
 public sealed record Assumption(string Id, string Text);

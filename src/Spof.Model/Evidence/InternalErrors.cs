@@ -3,18 +3,21 @@ using System.Diagnostics;
 namespace Spof.Model;
 
 /// <summary>
-/// Handles exceptions that are bugs in this tool. Inside one unit of input, such as a file, chart or project, the exception becomes a gap.
-/// Outside of a unit, it ends the command. Descriptions omit the exception message, because it can quote a secret from a scanned file.
+/// Handles exceptions that are bugs in this tool. Inside one unit of input, such as a file, chart or project, the exception
+/// becomes a gap. Outside of a unit, it ends the command. Descriptions omit the exception message, because it can quote a secret
+/// from a scanned file.
 /// </summary>
 public static class InternalErrors
 {
     private const string PhaseKey = "spof.phase";
 
-    /// <summary>Runs the work for one unit of input. Cancellation passes through.</summary>
+    /// <summary>Runs the work for one unit of input and reports an exception as a gap. Cancellation is not caught.</summary>
     /// <param name="at">The file that defines the unit.</param>
-    /// <param name="phase">The work, as it follows the word "while": "reading a Compose project". It must not contain scanned text.</param>
+    /// <param name="phase">
+    /// A phrase that follows "while", such as "reading a Compose project". It must not quote scanned text.
+    /// </param>
     /// <param name="report">Receives the gap if the work throws.</param>
-    /// <param name="work">The work.</param>
+    /// <param name="work">The work to run.</param>
     public static void Isolate(SourcePosition at, string phase, Action<Gap> report, Action work)
     {
         try
@@ -34,9 +37,12 @@ public static class InternalErrors
             IsInternalError = true,
         };
 
-    /// <summary>Runs work that belongs to no single input. An exception passes through and keeps the innermost phase for <see cref="Describe"/>.</summary>
-    /// <param name="phase">The work, as it follows the word "while": "linking the target 'k8s'".</param>
-    /// <param name="work">The work.</param>
+    /// <summary>
+    /// Runs work that does not belong to a single input. An exception is rethrown, tagged with the innermost phase for
+    /// <see cref="Describe"/>.
+    /// </summary>
+    /// <param name="phase">A phrase that follows "while", such as "linking the target 'k8s'".</param>
+    /// <param name="work">The work to run.</param>
     public static T RunPhase<T>(string phase, Func<T> work)
     {
         try
@@ -57,18 +63,20 @@ public static class InternalErrors
             return true;
         });
 
-    /// <summary>Describes an exception that ended a command: "internal error while linking (FormatException in Linker.Link)".</summary>
+    /// <summary>
+    /// Describes an exception that ended a command: "internal error while linking (FormatException in Linker.Link)".
+    /// </summary>
     public static string Describe(Exception exception) =>
         exception.Data[PhaseKey] is string phase
             ? $"internal error while {phase} ({DescribeCause(exception)})"
             : $"internal error ({DescribeCause(exception)})";
 
-    /// <summary>Returns true if the exception stops the scan on request, also when a parallel loop has wrapped it.</summary>
+    /// <summary>Returns whether the exception is a cancellation, even if a parallel loop has wrapped it.</summary>
     public static bool IsCancellation(Exception exception) =>
         exception is OperationCanceledException
         || (exception is AggregateException all && all.InnerExceptions.Any(IsCancellation));
 
-    /// <summary>The exception type and the innermost method of this tool. The Native AOT build has no method names.</summary>
+    /// <summary>Returns the exception type and this tool's innermost method. The Native AOT build has no method names.</summary>
     private static string DescribeCause(Exception exception)
     {
         var cause = exception is AggregateException ? exception.GetBaseException() : exception;

@@ -3,12 +3,12 @@ using System.Text.Json.Serialization;
 namespace Spof.Model;
 
 /// <summary>A user setting that has no effect, because it matches nothing, is invalid or is outdated.</summary>
-/// <param name="At">Where it is stated.</param>
+/// <param name="At">The location of the setting.</param>
 /// <param name="Text">The setting and the reason why it has no effect, in one sentence.</param>
-/// <param name="IsError">True when it is wrong, false when it is only out of date.</param>
+/// <param name="IsError">True if the setting is invalid; false if it is only outdated.</param>
 public sealed record Remark(SourcePosition At, string Text, bool IsError = true)
 {
-    /// <summary>True for an acceptance of a finding that there is not.</summary>
+    /// <summary>True if the setting accepts a finding that does not exist.</summary>
     [JsonIgnore]
     public bool IsStale { get; init; }
 

@@ -2,22 +2,24 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>A place in a scanned file.</summary>
-/// <param name="Path">Path relative to the scanned root, with forward slashes.</param>
-/// <param name="Line">Line, counted from 1.</param>
-/// <param name="Column">Column, counted from 1.</param>
+/// <summary>Represents a location in a scanned file.</summary>
+/// <param name="Path">The path relative to the scanned root, with forward slashes.</param>
+/// <param name="Line">The one-based line number.</param>
+/// <param name="Column">The one-based column number.</param>
 public sealed record SourcePosition(string Path, int Line, int Column = 1) : IComparable<SourcePosition>
 {
-    /// <summary>Of a place in a template: where the value stands that was put there. A finding shows it as a hop of its own.</summary>
+    /// <summary>
+    /// For a location in a template, the location of the inserted value. Findings show it as separate evidence.
+    /// </summary>
     [JsonIgnore]
     public SourcePosition? ValueAt { get; init; }
 
-    /// <summary>The place itself; for one inside a packed chart, the start of the archive.</summary>
+    /// <summary>Returns this position or, if it is inside a packaged Helm chart, the start of the archive.</summary>
     public SourcePosition OnDisk() =>
         Path.IndexOf(".tgz/", StringComparison.Ordinal) is >= 0 and var end ? new(Path[..(end + 4)], 1) : this;
 
-    /// <summary>The place on disk as seen from the root of the repository; what lies beside the scanned folder starts with "..".</summary>
-    /// <param name="folder">The scanned folder from the root, with a trailing slash; empty for the root itself.</param>
+    /// <summary>Returns the position on disk relative to the repository root, and resolves leading "../" segments.</summary>
+    /// <param name="folder">The scanned folder relative to the root, with a trailing slash; empty for the root itself.</param>
     public SourcePosition FromRoot(string folder)
     {
         var place = OnDisk();
@@ -42,9 +44,12 @@ public sealed record SourcePosition(string Path, int Line, int Column = 1) : ICo
         }
 
         var byPath = string.CompareOrdinal(Path, other.Path);
-        return byPath != 0 ? byPath
-            : Line != other.Line ? Line.CompareTo(other.Line)
-            : Column.CompareTo(other.Column);
+        if (byPath != 0)
+        {
+            return byPath;
+        }
+
+        return Line != other.Line ? Line.CompareTo(other.Line) : Column.CompareTo(other.Column);
     }
 
     public override string ToString() => $"{Path}:{Line}";

@@ -1,12 +1,14 @@
 namespace Spof.Model;
 
-/// <summary>An entity of a Backstage catalog. References are in lower case, with their kind and without the namespace <c>default</c>.</summary>
-/// <param name="Kind">Its kind, such as "component".</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Owner">Null where it names none.</param>
-/// <param name="Provides">The reference to itself, and those to its APIs.</param>
-/// <param name="Needs">The APIs that it consumes and what it depends on.</param>
-/// <param name="At">Where it is declared.</param>
+/// <summary>
+/// An entity of a Backstage catalog. References are lowercase, include the kind, and omit the default namespace.
+/// </summary>
+/// <param name="Kind">The kind of the entity, such as "component".</param>
+/// <param name="Name">The name of the entity.</param>
+/// <param name="Owner">The owner; null if none is specified.</param>
+/// <param name="Provides">The references to the entity itself and to the APIs that it provides.</param>
+/// <param name="Needs">The references to the APIs that it consumes and the entities that it depends on.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record CatalogEntity(
     string Kind,
     string Name,

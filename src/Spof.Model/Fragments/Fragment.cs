@@ -1,12 +1,12 @@
 namespace Spof.Model;
 
-/// <summary>One repository as a part of a larger system.</summary>
+/// <summary>The scan result of one repository, in a form that can be merged into a multi-repository system.</summary>
 public sealed record Fragment(FragmentHead Head, FragmentBody Body)
 {
-    /// <summary>What stands for a repository of which nothing is known but its name: a gap in the coverage.</summary>
-    /// <param name="repository">Its name.</param>
-    /// <param name="tool">Version of the tool.</param>
-    /// <param name="reason">Why, as the end of a sentence.</param>
+    /// <summary>Creates the placeholder for a repository that could not be read. It counts as a gap in the coverage.</summary>
+    /// <param name="repository">The name of the repository.</param>
+    /// <param name="tool">The version of the tool.</param>
+    /// <param name="reason">The reason for the failure, phrased as the end of a sentence.</param>
     public static Fragment OfFailure(string repository, string tool, string reason) =>
         new(
             new(repository, "", tool) { FragmentVersion = FragmentHead.Layout, Error = reason },
@@ -17,35 +17,41 @@ public sealed record Fragment(FragmentHead Head, FragmentBody Body)
         );
 }
 
-/// <summary>The graph of a repository, and what it takes to join it with others.</summary>
+/// <summary>The dependency graph of a repository, with the data that is required to join it with other repositories.</summary>
 public sealed record FragmentBody
 {
-    /// <summary>Its judged targets. Each host that it needs is a component <c>host:…</c> in them.</summary>
+    /// <summary>The analyzed targets. Each external host that they depend on is a <c>host:…</c> component.</summary>
     public required SystemModel System { get; init; }
 
+    /// <summary>The names that the repository offers to other repositories.</summary>
     public ImmutableArray<SharedName> Provides { get; init; } = [];
 
+    /// <summary>The names that the repository uses and that other repositories may provide.</summary>
     public ImmutableArray<SharedName> Needs { get; init; } = [];
 
-    /// <summary>Its warnings and errors as it stands alone, whether accepted or not.</summary>
+    /// <summary>The warnings and errors of the repository on its own, including accepted ones.</summary>
     public ImmutableArray<Finding> Findings { get; init; } = [];
 
-    /// <summary>The risks that its owners have taken.</summary>
+    /// <summary>The risks that the owners of the repository have accepted.</summary>
     public ImmutableArray<TakenRisk> Risks { get; init; } = [];
 
-    /// <summary>The levels that its <c>spof.yml</c> gives rules.</summary>
+    /// <summary>The rule severities that the repository's <c>spof.yml</c> configures.</summary>
     public ImmutableArray<RuleSetting> Rules { get; init; } = [];
 
+    /// <summary>The failed configuration checks of each resource.</summary>
     public ImmutableArray<FailedChecks> Checks { get; init; } = [];
 
+    /// <summary>The route groups and proxy routes that calls from other repositories can reach.</summary>
     public ImmutableArray<ServedPart> Parts { get; init; } = [];
 
+    /// <summary>The libraries and programs that other repositories may deploy.</summary>
     public ImmutableArray<SharedCode> Code { get; init; } = [];
 
+    /// <summary>The workloads that may run code from other repositories.</summary>
     public ImmutableArray<CodeHost> Hosts { get; init; } = [];
 }
 
-/// <summary>An acceptance of what a rule says about a node, without the day on which it was read.</summary>
+/// <summary>An accepted risk for one rule and node. It has no state, because that depends on the day of the scan.</summary>
 public sealed record TakenRisk(
     string RuleId,
     string NodeId,
@@ -59,27 +65,29 @@ public sealed record TakenRisk(
 /// <summary>The checks that a resource does not pass.</summary>
 public sealed record FailedChecks(string NodeId, ImmutableArray<ConceptCheck> Checks);
 
-/// <summary>What a call to a program or a proxy reaches behind it.</summary>
-/// <param name="NodeId">What is called.</param>
-/// <param name="PartId">A group of the program's routes, or a route of the proxy.</param>
-/// <param name="Routes">Method and path of each route of the group; empty for a proxy.</param>
-/// <param name="IsCertain">Of a proxy: true where every call goes that way.</param>
+/// <summary>A route group or proxy route that a call to a program or proxy can reach.</summary>
+/// <param name="NodeId">The id of the called program or proxy.</param>
+/// <param name="PartId">The id of the program's route group, or of the proxy's route.</param>
+/// <param name="Routes">The method and path of each route in the group; empty for a proxy.</param>
+/// <param name="IsCertain">For a proxy, true if every call takes this route.</param>
 public sealed record ServedPart(string NodeId, string PartId, ImmutableArray<string> Routes, bool IsCertain = false);
 
-/// <summary>A program that nothing in its repository deploys, or a library: what it calls is decided where it runs.</summary>
-/// <param name="ProjectId">Its project.</param>
-/// <param name="Calls">What it and the projects that it references call.</param>
-/// <param name="Packages">Ids of the packages that they reference, in lower case.</param>
+/// <summary>
+/// A library, or a program that its own repository does not deploy. Its calls are resolved where it is deployed.
+/// </summary>
+/// <param name="ProjectId">The id of the project.</param>
+/// <param name="Calls">The remote dependencies of the project and of the projects that it references.</param>
+/// <param name="Packages">The ids of the packages that these projects reference, in lower case.</param>
 public sealed record SharedCode(string ProjectId, ImmutableArray<CodeCall> Calls, ImmutableArray<string> Packages);
 
-/// <summary>One thing that shared code calls.</summary>
-/// <param name="Name">Name of the client.</param>
-/// <param name="Key">The setting that holds its address; null where there is none.</param>
-/// <param name="Endpoints">The hosts that hold where nobody sets it.</param>
-/// <param name="Technology">What it speaks.</param>
-/// <param name="Strength">How much the program needs it.</param>
-/// <param name="Phase">When it does.</param>
-/// <param name="Evidence">The client, then what names those hosts.</param>
+/// <summary>A remote dependency of <see cref="SharedCode"/>.</summary>
+/// <param name="Name">The name of the client.</param>
+/// <param name="Key">The configuration key that holds the address; null if there is none.</param>
+/// <param name="Endpoints">The default hosts, which apply if the deployment does not set the key.</param>
+/// <param name="Technology">The protocol or kind of server.</param>
+/// <param name="Strength">The effect on the program when the dependency is unavailable.</param>
+/// <param name="Phase">The phases in which the program uses the dependency.</param>
+/// <param name="Evidence">The location of the client, followed by the locations of the default hosts.</param>
 public sealed record CodeCall(
     string Name,
     string? Key,
@@ -90,11 +98,11 @@ public sealed record CodeCall(
     ImmutableArray<Evidence> Evidence
 );
 
-/// <summary>A workload as code of other repositories sees it, which runs there in an image or a package.</summary>
-/// <param name="NodeId">Its component.</param>
-/// <param name="Namespace">Where it looks up short names; null outside of Kubernetes.</param>
-/// <param name="Addresses">Its settings that name hosts.</param>
-/// <param name="Messages">What its own code sends and takes.</param>
+/// <summary>A workload that may run code from other repositories, through a container image or a package.</summary>
+/// <param name="NodeId">The id of the workload's component.</param>
+/// <param name="Namespace">The namespace in which short host names are resolved; null outside of Kubernetes.</param>
+/// <param name="Addresses">The settings of the workload that contain hosts.</param>
+/// <param name="Messages">The messages that the workload's own code sends and receives.</param>
 public sealed record CodeHost(
     string NodeId,
     string? Namespace,
@@ -102,5 +110,5 @@ public sealed record CodeHost(
     ImmutableArray<MessageUse> Messages
 );
 
-/// <summary>The hosts in one setting, by its key with ':' separators; nothing else of its value.</summary>
+/// <summary>The hosts in one setting, without the rest of its value. The key has ':' separators.</summary>
 public sealed record SetAddress(string Key, ImmutableArray<EndpointAddress> Endpoints, Evidence At);

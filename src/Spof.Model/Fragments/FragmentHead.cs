@@ -2,22 +2,22 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>By what one repository knows something of another.</summary>
+/// <summary>Specifies the kind of name by which one repository refers to something in another.</summary>
 public enum NameKind
 {
-    /// <summary>A name in DNS; that of a Service of Kubernetes as <c>name.namespace</c>.</summary>
+    /// <summary>A DNS name. A Kubernetes Service is written as <c>name.namespace</c>.</summary>
     Host,
 
-    /// <summary>The same, where a database, cache or broker answers.</summary>
+    /// <summary>The DNS name of a database, cache or broker.</summary>
     Database,
 
-    /// <summary>A public host with the path below which one route answers.</summary>
+    /// <summary>A public host with the path prefix that one route serves.</summary>
     Route,
 
     /// <summary>A reference of a Backstage catalog, such as <c>api:payments</c> or <c>resource:orders-db</c>.</summary>
     Api,
 
-    /// <summary>A queue, a topic or a type of message. Who sends it provides it.</summary>
+    /// <summary>A queue, topic or message type. The sender is its provider.</summary>
     Message,
 
     /// <summary>The last part of the name of an image, in lower case and without punctuation.</summary>
@@ -26,77 +26,83 @@ public enum NameKind
     /// <summary>The id of a NuGet package, in lower case.</summary>
     Package,
 
-    /// <summary>A class of Ingresses; empty for the default one. Its controller provides it.</summary>
+    /// <summary>An IngressClass; empty for the default class. The ingress controller is its provider.</summary>
     IngressClass,
 
     /// <summary>The number of instances of a workload, as <c>Kind/name.namespace</c>. An autoscaler provides it.</summary>
     Scale,
 }
 
-/// <summary>A name without what stands behind it.</summary>
+/// <summary>The kind and name of a <see cref="SharedName"/>, without its details.</summary>
 public sealed record BareName(NameKind Kind, string Name);
 
 /// <summary>A name that a repository provides or needs.</summary>
-/// <param name="Kind">What is called so.</param>
+/// <param name="Kind">The kind of name.</param>
 /// <param name="Name">The name.</param>
-/// <param name="NodeId">The component or project that provides it, or that needs it; for a host that is needed, the component that stands in its place.</param>
-/// <param name="At">Where it stands.</param>
+/// <param name="NodeId">
+/// The id of the component or project that provides or needs the name. For a needed host, the id of its placeholder component.
+/// </param>
+/// <param name="At">The location of the name.</param>
 public sealed record SharedName(NameKind Kind, string Name, string NodeId, Evidence At)
 {
-    /// <summary>Of a route: its path as it is written; null for all paths.</summary>
+    /// <summary>For a route, the path as it is written; null for all paths.</summary>
     public string? Path { get; init; }
 
-    /// <summary>What the name reaches of a store with roles; null for all that it offers.</summary>
+    /// <summary>For a store with primary and replica roles, the operations available under this name; null for all.</summary>
     public Access? Serves { get; init; }
 
-    /// <summary>Of a provided scale: how many instances run.</summary>
+    /// <summary>For a provided <see cref="NameKind.Scale"/>, the number of instances.</summary>
     public Count? Instances { get; init; }
 
-    /// <summary>Of a provided host: the cluster of which it names one member.</summary>
+    /// <summary>For a provided host that is one member of a cluster, the cluster.</summary>
     public string? Cluster { get; init; }
 
-    /// <summary>Of a needed host: true where its client asks one member for the others.</summary>
+    /// <summary>For a needed host, true if the client discovers the other cluster members through this one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool FindsMembers { get; init; }
 
-    /// <summary>Of a needed host: true where the address itself says in which namespace it is.</summary>
+    /// <summary>For a needed host, true if the address includes the namespace.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool NamesNamespace { get; init; }
 
-    /// <summary>Of a needed host: true where it is a third party or a managed service unless some repository provides it.</summary>
+    /// <summary>
+    /// For a needed host, true if it counts as a third party or managed service when no repository provides it.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool MayBeOutside { get; init; }
 
-    /// <summary>The name of kind <see cref="NameKind.Scale"/> for a workload of Kubernetes.</summary>
+    /// <summary>Creates the <see cref="NameKind.Scale"/> name for a Kubernetes workload.</summary>
     public static SharedName OfScale(string? kind, string name, string space, string nodeId, Evidence at) =>
         new(NameKind.Scale, $"{kind}/{name}.{space}", nodeId, at);
 }
 
-/// <summary>What must be known of a fragment to tell with which others it is joined.</summary>
-/// <param name="Repository">Name of the repository; its paths and ids begin with that.</param>
-/// <param name="Key">Hash of all that it was made of: files, commit, options and tool. Empty where the repository could not be read.</param>
-/// <param name="Tool">Version of the tool that made it.</param>
+/// <summary>The header of a fragment, which is enough to determine which other fragments it is joined with.</summary>
+/// <param name="Repository">The name of the repository, which prefixes its paths and ids.</param>
+/// <param name="Key">A hash of the files, commit, options and tool version. Empty if the repository could not be read.</param>
+/// <param name="Tool">The version of the tool that created the fragment.</param>
 public sealed record FragmentHead(string Repository, string Key, string Tool)
 {
-    /// <summary>The layout of this version of the tool.</summary>
+    /// <summary>The fragment format version that this version of the tool reads and writes.</summary>
     public const int Layout = 1;
 
     [JsonPropertyOrder(-1)]
     public required int FragmentVersion { get; init; }
 
-    /// <summary>Null for a folder that is no work tree of git.</summary>
+    /// <summary>The scanned commit; null if the folder is not a Git working tree.</summary>
     public string? Commit { get; init; }
 
-    /// <summary>Why the repository could not be read; null where it could.</summary>
+    /// <summary>The reason why the repository could not be read; null if it was read.</summary>
     public string? Error { get; init; }
 
-    /// <summary>The names in <see cref="FragmentBody.Provides"/>, each once.</summary>
+    /// <summary>The distinct names in <see cref="FragmentBody.Provides"/>.</summary>
     public ImmutableArray<BareName> Provides { get; init; } = [];
 
-    /// <summary>The names in <see cref="FragmentBody.Needs"/>, each once.</summary>
+    /// <summary>The distinct names in <see cref="FragmentBody.Needs"/>.</summary>
     public ImmutableArray<BareName> Needs { get; init; } = [];
 
-    /// <summary>True for names of letters, digits, dots, dashes and underscores, with slashes between them: they become folders.</summary>
+    /// <summary>
+    /// Returns whether a name is safe as a folder path: slash-separated letters, digits, dots, dashes, underscores.
+    /// </summary>
     public static bool IsRepositoryName(string name) =>
         name.Length <= 200
         && name.Split('/')

@@ -1,9 +1,10 @@
 namespace Spof.Model;
 
 /// <summary>One repository of a merged system. The paths of its files begin with its name.</summary>
-/// <param name="Name">Its name.</param>
+/// <param name="Name">The name of the repository.</param>
 public sealed record SourceRepository(string Name)
 {
+    /// <summary>The scanned commit; null if it is unknown.</summary>
     public string? Commit { get; init; }
 
     /// <summary>The owner of most of its files; null if none is declared.</summary>
@@ -13,39 +14,43 @@ public sealed record SourceRepository(string Name)
     public ImmutableSortedDictionary<string, string> FileOwners { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 }
 
-/// <summary>Tells the repository and the owner of a place in a merged system.</summary>
+/// <summary>Finds the repository and the owner of a location in a merged system.</summary>
 public sealed class Ownership(SystemModel system)
 {
     private readonly Dictionary<string, SourceRepository> _byName = system
         .Repositories.DistinctBy(r => r.Name)
         .ToDictionary(r => r.Name, StringComparer.Ordinal);
 
-    /// <summary>Null for a place in no repository, as all are after the scan of a single one.</summary>
+    /// <summary>Returns the repository and owner of a position; null if it is in none, as after a single-repository scan.</summary>
     public (string Repository, string? Owner)? At(SourcePosition? place)
     {
-        for (
-            var end = _byName.Count == 0 || place is null ? -1 : place.Path.LastIndexOf('/');
-            end > 0;
-            end = place!.Path.LastIndexOf('/', end - 1)
-        )
+        if (_byName.Count == 0 || place is null)
         {
-            if (_byName.TryGetValue(place!.Path[..end], out var found))
+            return null;
+        }
+
+        for (var end = place.Path.LastIndexOf('/'); end > 0; end = place.Path.LastIndexOf('/', end - 1))
+        {
+            if (_byName.TryGetValue(place.Path[..end], out var repository))
             {
-                return (
-                    found.Name,
-                    found.FileOwners.TryGetValue(place.Path[(end + 1)..], out var own)
-                        ? own.Length == 0
-                            ? null
-                            : own
-                        : found.Owner
-                );
+                return (repository.Name, GetFileOwner(repository, place.Path[(end + 1)..]));
             }
         }
 
         return null;
     }
 
-    /// <summary>Those of the line that declares a component; null for an outside host.</summary>
+    private static string? GetFileOwner(SourceRepository repository, string path)
+    {
+        if (!repository.FileOwners.TryGetValue(path, out var owner))
+        {
+            return repository.Owner;
+        }
+
+        return owner.Length == 0 ? null : owner;
+    }
+
+    /// <summary>Returns the repository and owner of a component's declaration; null for an external host.</summary>
     public (string Repository, string? Owner)? OfComponent(Component component) =>
         component.Repository is null ? null : At(component.Evidence.FirstOrDefault()?.At);
 }

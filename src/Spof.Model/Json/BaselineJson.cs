@@ -2,12 +2,14 @@ using System.Text.Json;
 
 namespace Spof.Model.Json;
 
-/// <summary>A baseline as a file of the repository: one finding a line, sorted, so that a review shows what was added to it.</summary>
+/// <summary>
+/// Reads and writes baseline files. They have one finding per line, sorted, so that additions are easy to review.
+/// </summary>
 public static class BaselineJson
 {
     private const int Version = 2;
 
-    /// <summary>Writes UTF-8, ending with a line feed.</summary>
+    /// <summary>Writes a baseline as UTF-8 JSON that ends with a line feed.</summary>
     public static void Write(Stream stream, Baseline baseline) =>
         SpofJson.WriteDocument(
             stream,
@@ -23,8 +25,8 @@ public static class BaselineJson
             )
         );
 
-    /// <summary>Reads what <see cref="Write"/> wrote; null for other JSON, such as the result of a scan.</summary>
-    /// <exception cref="JsonException">The text is no JSON, lacks a member, or has another version.</exception>
+    /// <summary>Reads a baseline. Returns null for other JSON, such as a scan result.</summary>
+    /// <exception cref="JsonException">The text is not valid JSON, lacks a member, or has another version.</exception>
     public static Baseline? Read(ReadOnlySpan<byte> text)
     {
         var reader = new Utf8JsonReader(text);

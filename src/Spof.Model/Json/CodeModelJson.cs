@@ -2,15 +2,20 @@ using System.Text.Json;
 
 namespace Spof.Model.Json;
 
-/// <summary>Writes what reading the code gave, for the same build of the tool to read it back. Values of configuration that may not be written are missing then.</summary>
+/// <summary>
+/// Serializes the results of code analysis for the cache. Only the same build of the tool can read them back. Configuration
+/// values that must not be stored are omitted.
+/// </summary>
 public static class CodeModelJson
 {
     private static readonly JsonSerializerOptions Options = CreateOptions();
 
+    /// <summary>Serializes a result to UTF-8 JSON.</summary>
     /// <typeparam name="T"><see cref="CodeModel"/> or <see cref="ProgramWork"/>.</typeparam>
     public static byte[] ToBytes<T>(T read) => JsonSerializer.SerializeToUtf8Bytes(read, Options.TypeInfo<T>());
 
-    /// <exception cref="JsonException">The text is not what <see cref="ToBytes"/> gives.</exception>
+    /// <summary>Deserializes a result.</summary>
+    /// <exception cref="JsonException">The stream does not contain the output of <see cref="ToBytes"/>.</exception>
     public static T Read<T>(Stream stream) =>
         JsonSerializer.Deserialize(stream, Options.TypeInfo<T>()) ?? throw new JsonException("The document is empty.");
 

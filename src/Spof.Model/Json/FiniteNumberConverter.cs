@@ -3,7 +3,9 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model.Json;
 
-/// <summary>Rejects a number that is too large for a double. The serializer would read it as infinity, which it cannot write again.</summary>
+/// <summary>
+/// Rejects a number that is too large for a double. The serializer would read it as infinity, which it cannot write again.
+/// </summary>
 internal sealed class FiniteNumberConverter : JsonConverter<double>
 {
     public override double Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>

@@ -5,7 +5,7 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Spof.Model.Json;
 
-/// <summary>A fragment as it was read from a file: its head, and the bytes of all of it, which are only taken apart on request.</summary>
+/// <summary>A serialized fragment. Its header is parsed immediately, and its body only on request.</summary>
 public sealed class StoredFragment
 {
     private readonly Func<ReadOnlyMemory<byte>> _lines;
@@ -32,10 +32,11 @@ public sealed class StoredFragment
 
     public FragmentHead Head { get; }
 
-    /// <summary>Head and body, each with its line feed.</summary>
+    /// <summary>The UTF-8 JSON of the header and the body, each followed by a line feed.</summary>
     public ReadOnlyMemory<byte> Lines => _lines();
 
-    /// <exception cref="JsonException">The body is not what <see cref="FragmentFile.Store"/> makes.</exception>
+    /// <summary>Deserializes the complete fragment.</summary>
+    /// <exception cref="JsonException">The body was not created by <see cref="FragmentFile.Store"/>.</exception>
     public Fragment Open() =>
         new(
             Head,
@@ -45,20 +46,21 @@ public sealed class StoredFragment
 }
 
 /// <summary>
-/// The files <c>*.spof.gz</c>: gzip of lines of JSON, a head and a body for each repository, in the order of their names. The same fragments always give the same bytes.
+/// Reads and writes <c>*.spof.gz</c> files: gzipped JSON Lines with a header and a body for each repository, sorted by name.
+/// The same fragments always produce the same bytes.
 /// </summary>
 public static class FragmentFile
 {
     public const string Extension = ".spof.gz";
 
-    /// <summary>In bytes, unpacked: many thousand repositories.</summary>
+    /// <summary>The maximum uncompressed size in bytes, which is enough for many thousands of repositories.</summary>
     private const int Largest = 1 << 30;
 
-    /// <summary>What the last file of this thread was unpacked into.</summary>
+    /// <summary>The decompression buffer, which is reused for each file that the thread reads.</summary>
     [ThreadStatic]
     private static ArrayBufferWriter<byte>? _unpacked;
 
-    /// <summary>The fragment of a repository as it goes into a file: there, the path of each place begins with the name of the repository.</summary>
+    /// <summary>Serializes a fragment, and prefixes the path of each source position with the repository name.</summary>
     public static StoredFragment Store(Fragment fragment)
     {
         var options = new JsonSerializerOptions(SpofJson.Compact)
@@ -84,6 +86,7 @@ public static class FragmentFile
         }
     }
 
+    /// <summary>Writes the fragments to a compressed file, sorted by repository name.</summary>
     public static void Write(Stream stream, IEnumerable<StoredFragment> fragments)
     {
         using var packed = new GZipStream(stream, CompressionLevel.Optimal, leaveOpen: true);
@@ -93,9 +96,10 @@ public static class FragmentFile
         }
     }
 
-    /// <param name="stream">The file.</param>
-    /// <param name="maxRatio">How many times larger than the file its content may be. No content may be larger than 1 GB.</param>
-    /// <exception cref="InvalidDataException">It is no such file, it is cut off, or it is too large.</exception>
+    /// <summary>Reads the fragments of a compressed file.</summary>
+    /// <param name="stream">The content of the file.</param>
+    /// <param name="maxRatio">The maximum ratio of uncompressed to compressed size. The content is also limited to 1 GB.</param>
+    /// <exception cref="InvalidDataException">The file is not a fragment file, is truncated, or is too large.</exception>
     public static List<StoredFragment> Read(Stream stream, double maxRatio = double.PositiveInfinity)
     {
         var packed = new byte[
@@ -107,15 +111,15 @@ public static class FragmentFile
         do
         {
             var head = text[start..].IndexOf((byte)'\n') + 1;
-            var length =
-                head
-                + (
-                    text[(start + head)..].IndexOf((byte)'\n') is >= 0 and var body
-                        ? body + 1
-                        : throw new InvalidDataException("It is truncated.")
-                );
+            var bodyEnd = text[(start + head)..].IndexOf((byte)'\n');
+            if (bodyEnd < 0)
+            {
+                throw new InvalidDataException("It is truncated.");
+            }
 
-            // The only fragment of a file stays packed until somebody opens it, which for one changed repository few are.
+            var length = head + bodyEnd + 1;
+
+            // A file's only fragment stays compressed until it is opened. Few are opened when only one repository changed.
             var lines = length == text.Length ? null : text.Slice(start, length).ToArray();
             try
             {
@@ -133,7 +137,7 @@ public static class FragmentFile
         return fragments;
     }
 
-    /// <summary>It holds until the next call.</summary>
+    /// <summary>Decompresses a file into the thread's buffer. The result is valid only until the next call.</summary>
     private static ReadOnlySpan<byte> Unpack(byte[] packed, double maxRatio)
     {
         using var stream = new GZipStream(new MemoryStream(packed), CompressionMode.Decompress);

@@ -4,16 +4,16 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Spof.Model.Json;
 
-/// <summary>Writes an uninitialised array as an empty one, and reads null as empty, so that a value can always be written.</summary>
+/// <summary>Writes an uninitialized array as an empty array, and reads null as an empty array.</summary>
 internal sealed class ImmutableArrayConverter : JsonConverterFactory
 {
-    /// <summary>Bytes that a writer holds at most before they go where it writes to: all of a large system would fill the memory.</summary>
+    /// <summary>The number of buffered bytes above which the writer is flushed, to limit memory use for large systems.</summary>
     private const int MostPending = 64 * 1024;
 
     public override bool CanConvert(Type typeToConvert) =>
         typeToConvert.IsGenericType && typeToConvert.GetGenericTypeDefinition() == typeof(ImmutableArray<>);
 
-    // Objects of all types share one machine code; each type of values needs its own, which must be known while compiling.
+    // With Native AOT, reference types share one generic instantiation. Each value type needs its own at compile time.
     public override JsonConverter CreateConverter(Type typeToConvert, JsonSerializerOptions options) =>
         typeToConvert.GetGenericArguments()[0] switch
         {
@@ -45,18 +45,17 @@ internal sealed class ImmutableArrayConverter : JsonConverterFactory
                 throw new JsonException("An array was expected.");
             }
 
-            // The serializer would first look for the end of each item, at each level again.
+            // Call the converter directly. The serializer would first scan for the end of each item, again at every level.
             var ofItem = (JsonConverter<T>)options.TypeInfo<T>().Converter;
             var items = ImmutableArray.CreateBuilder<T>();
             while (reader.Read() && reader.TokenType != JsonTokenType.EndArray)
             {
-                items.Add(
-                    (
-                        reader.TokenType == JsonTokenType.Null
-                            ? throw new JsonException("An array must not contain null.")
-                            : ofItem.Read(ref reader, typeof(T), options)
-                    )!
-                );
+                if (reader.TokenType == JsonTokenType.Null)
+                {
+                    throw new JsonException("An array must not contain null.");
+                }
+
+                items.Add(ofItem.Read(ref reader, typeof(T), options)!);
             }
 
             return items.DrainToImmutable();

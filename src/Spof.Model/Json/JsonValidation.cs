@@ -12,7 +12,9 @@ internal static class JsonValidation
     /// <summary>The number of digits of a fingerprint that reports show.</summary>
     private const int ShortFingerprint = 8;
 
-    /// <summary>A contract modifier. Reading the type then throws <see cref="JsonException"/> for a missing member or an inconsistent value.</summary>
+    /// <summary>
+    /// Modifies a contract so that a missing member or an inconsistent value throws <see cref="JsonException"/>.
+    /// </summary>
     public static void AddChecks(JsonTypeInfo type)
     {
         foreach (var member in type.Properties)
@@ -26,7 +28,7 @@ internal static class JsonValidation
         }
     }
 
-    // RespectRequiredConstructorParameters does not fit: it also requires nullable parameters, and null values are not written.
+    // RespectRequiredConstructorParameters is unsuitable: it also requires nullable parameters, but nulls are not written.
     private static bool IsAlwaysWritten(JsonPropertyInfo member)
     {
         if (member is not { AssociatedParameter: { } parameter, Get: not null })
@@ -72,7 +74,7 @@ internal static class JsonValidation
         }
     }
 
-    /// <summary>Checks the references of a result, whose targets are not stored in the shape of the model.</summary>
+    /// <summary>Validates the ids in a result. This is a separate step because targets are stored in another shape.</summary>
     /// <exception cref="JsonException">An id is missing or occurs twice.</exception>
     public static Assessment CheckReferences(Assessment assessment)
     {
@@ -114,7 +116,7 @@ internal static class JsonValidation
                 .All(share => domains.Contains(share.DomainId));
     }
 
-    /// <summary>Reports add these numbers up. No project or folder has a million files or remote calls.</summary>
+    /// <summary>Limits counts that reports add up. No project or folder has a million files or remote calls.</summary>
     private static bool IsCounter(int value) => value is >= 0 and <= 1_000_000;
 
     private static bool AreUnique(IEnumerable<string> ids) => ids.All(new HashSet<string>().Add);

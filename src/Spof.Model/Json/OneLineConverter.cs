@@ -6,12 +6,12 @@ using System.Text.Json.Serialization.Metadata;
 namespace Spof.Model.Json;
 
 /// <summary>
-/// Writes small values on one line each. A large system has many of them: the file becomes several times smaller, and a changed
-/// value is one changed line.
+/// Writes each small value on a single line. This makes the file of a large system several times smaller, and a changed value
+/// appears as one changed line in a diff.
 /// </summary>
 internal sealed class OneLineConverter<T>(JsonSerializerOptions compact) : JsonConverter<T>
 {
-    /// <summary>What the last item of this thread was written into: a large system has millions of them.</summary>
+    /// <summary>The thread's reusable buffer and writer. A large system has millions of items.</summary>
     [ThreadStatic]
     private static (ArrayBufferWriter<byte> Text, Utf8JsonWriter Writer)? _line;
 

@@ -8,21 +8,22 @@ using System.Text.Json.Serialization;
 namespace Spof.Model.Json;
 
 /// <summary>
-/// The entries of a program as one value in Base64, for the cache. Their chains pass the same lines again and again: written out, they were nine tenths of it.
-/// Here a name or a hop stands once, and later its number. Only the build that wrote it can read it.
+/// Serializes the entries of a program as one Base64 value for the cache. Their evidence chains repeat the same locations and
+/// made up nine tenths of the cache as plain JSON. Each string or evidence step is written once and then referenced by number.
+/// Only the build that wrote the data can read it.
 /// </summary>
 internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>>
 {
     private const int Missing = 0;
     private const int New = 1;
 
-    /// <summary>The number of the first value that has stood before.</summary>
+    /// <summary>The reference number of the first value. Lower numbers are markers.</summary>
     private const int Known = 2;
 
-    /// <summary>Of one entry.</summary>
+    /// <summary>The typical packed size of one entry, used for the initial buffer capacity.</summary>
     private const int UsualBytes = 400;
 
-    /// <summary>The same entries are kept with their program and with the whole model.</summary>
+    /// <summary>Caches packed entries, because they are written both with their program and with the whole model.</summary>
     private readonly ConditionalWeakTable<ProgramEntry[], MemoryStream> _packed = [];
 
     public override void Write(Utf8JsonWriter writer, ImmutableArray<ProgramEntry> value, JsonSerializerOptions options)
@@ -133,13 +134,14 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
             }
         }
 
-        /// <summary>Writes the number of a value; true where the value has to follow.</summary>
+        /// <summary>Writes a marker or a reference number. Returns true if the value is new and must be written next.</summary>
         private bool IsNew([NotNullWhen(true)] object? value)
         {
-            var number =
-                value is null ? Missing
-                : _numbers.TryAdd(value, Known + _numbers.Count) ? New
-                : _numbers[value];
+            var number = Missing;
+            if (value is not null)
+            {
+                number = _numbers.TryAdd(value, Known + _numbers.Count) ? New : _numbers[value];
+            }
             Write7BitEncodedInt(number);
             return number == New;
         }
@@ -194,7 +196,7 @@ internal sealed class PackedEntries : JsonConverter<ImmutableArray<ProgramEntry>
                 return number == Missing ? null : (T?)_values[number - Known];
             }
 
-            // Its parts have later numbers.
+            // Reserve the slot first, because nested values have higher reference numbers.
             var place = _values.Count;
             _values.Add(null);
             var value = read();

@@ -2,14 +2,14 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model.Json;
 
-/// <summary>The layout of <c>spof.json</c>: one document that every later command works from.</summary>
+/// <summary>Defines the layout of <c>spof.json</c>, the scan result that all other commands read.</summary>
 internal sealed record SpofDocument
 {
     public required string SchemaVersion { get; init; }
 
     public required ToolDocument Tool { get; init; }
 
-    /// <summary>Name of the system.</summary>
+    /// <summary>The name of the system.</summary>
     public required string System { get; init; }
 
     public required string Environment { get; init; }
@@ -41,17 +41,18 @@ internal sealed record SpofDocument
 
 internal sealed record ToolDocument(string Name, string Version);
 
-/// <param name="EndpointsResolved">Resolved endpoints.</param>
-/// <param name="Endpoints">All endpoints.</param>
-/// <param name="ValuesKnown">The values that affect the result and are known.</param>
-/// <param name="Values">All values that affect the result.</param>
-/// <param name="InputsNotRead">Inputs that were not read completely.</param>
+/// <summary>Defines the layout of the coverage in <c>spof.json</c>.</summary>
+/// <param name="EndpointsResolved">The number of resolved endpoints.</param>
+/// <param name="Endpoints">The total number of endpoints.</param>
+/// <param name="ValuesKnown">The number of known values that affect the result.</param>
+/// <param name="Values">The total number of values that affect the result.</param>
+/// <param name="InputsNotRead">The number of inputs that were not read completely.</param>
 /// <param name="Share">The known share, from 0 to 1; absent if the total is zero.</param>
 /// <param name="Least">
 /// The minimum coverage for a conclusive result, in percent. Only this member is read back; the others are computed from the
 /// system.
 /// </param>
-/// <param name="Basis">What the result is based on.</param>
+/// <param name="Basis">The kind of input that the result is based on.</param>
 internal sealed record CoverageDocument(
     int EndpointsResolved,
     int Endpoints,
@@ -114,7 +115,9 @@ internal sealed record TargetDocument
     /// <summary>Retry amplification and maximum wait time per entry point; absent if the target was not analyzed.</summary>
     public ImmutableArray<RequestAssessment>? Requests { get; init; }
 
-    /// <summary>The blast radius of each failure domain, third party and shared resource; absent if the target was not analyzed.</summary>
+    /// <summary>
+    /// The blast radius of each failure domain, third party and shared resource; absent if the target was not analyzed.
+    /// </summary>
     public ImmutableArray<JointLoss>? JointLosses { get; init; }
 
     /// <summary>Recommended changes, the most valuable first; absent if the target was not analyzed.</summary>

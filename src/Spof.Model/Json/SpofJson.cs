@@ -6,15 +6,15 @@ using System.Text.Json.Serialization.Metadata;
 namespace Spof.Model.Json;
 
 /// <summary>
-/// Writes an assessment as <c>spof.json</c> and reads it back. The same assessment always gives the same bytes: no clock, no
-/// machine path, lines end with a line feed.
+/// Reads and writes an assessment as <c>spof.json</c>. The output is deterministic: it has no timestamps or machine paths, and
+/// lines end with a line feed.
 /// </summary>
 public static class SpofJson
 {
-    /// <summary>Version of the layout. A reader refuses another major version; a minor version only adds.</summary>
+    /// <summary>The schema version. A reader rejects other major versions; minor versions only add members.</summary>
     public const string SchemaVersion = "1.0";
 
-    /// <summary>For one line.</summary>
+    /// <summary>The serializer options for single-line output.</summary>
     internal static readonly JsonSerializerOptions Compact = CreateCompact();
 
     internal static readonly JsonSerializerOptions Options = CreateIndented(Compact);
@@ -33,7 +33,7 @@ public static class SpofJson
 
     internal static void WriteDocument<T>(Stream stream, T document)
     {
-        // Through a writer of our own, because that of the serializer keeps whatever our converters write until the end.
+        // Use an explicit writer. The serializer's own writer buffers the output of custom converters until the end.
         using (var writer = new Utf8JsonWriter(stream, WriterOptions))
         {
             JsonSerializer.Serialize(writer, document, Options.TypeInfo<T>());
@@ -42,11 +42,11 @@ public static class SpofJson
         stream.WriteByte((byte)'\n');
     }
 
-    /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    /// <exception cref="JsonException">The text is no JSON, lacks a member, or has another major schema version.</exception>
+    /// <summary>Reads an assessment that <see cref="Write"/> wrote.</summary>
+    /// <exception cref="JsonException">The text is not valid JSON, lacks a member, or has another major version.</exception>
     public static Assessment Read(Stream stream)
     {
-        // At once: from a stream the serializer looks for the end of the arrays anew with every part that comes in.
+        // Buffer the whole stream. Otherwise the serializer searches for the end of each array again after every chunk.
         using var text = new MemoryStream(stream.CanSeek ? (int)Math.Min(stream.Length - stream.Position, Array.MaxLength) : 0);
         stream.CopyTo(text);
         var bytes = text.GetBuffer().AsSpan(0, (int)text.Length);
@@ -157,41 +157,43 @@ public static class SpofJson
             Assumptions = system.Assumptions,
             Projects = system.Projects,
             CodeFindings = system.CodeFindings,
-            Targets =
-            [
-                .. system.Targets.Select(t => new TargetDocument
-                {
-                    Id = t.Id,
-                    Name = t.Name,
-                    Kind = t.Kind,
-                    Platform = t.Platform,
-                    Role = t.Role,
-                    Variant = t.Variant,
-                    StandsInFor = t.StandsInFor,
-                    IsUnpublished = t.IsUnpublished,
-                    Components = t.Components,
-                    Dependencies = t.Dependencies,
-                    Domains = t.Domains,
-                    EntryPoints = t.EntryPoints,
-                    Unlinked = t.Unlinked,
-                    Unknowns = t.Unknowns,
-                    Unreached = t.Unreached,
-                    Coverage = t.Coverage,
-                    Assessment = answers.GetValueOrDefault(t.Id)?.EntryPoints,
-                    OpenCalls = answers.GetValueOrDefault(t.Id)?.OpenCalls is { IsEmpty: false } open ? open : null,
-                    Capacity = answers.GetValueOrDefault(t.Id)?.Capacity,
-                    Requests = answers.GetValueOrDefault(t.Id)?.Requests,
-                    JointLosses = answers.GetValueOrDefault(t.Id)?.JointLosses,
-                    Advice = answers.GetValueOrDefault(t.Id)?.Advice,
-                    Availability = answers.GetValueOrDefault(t.Id)?.Availability,
-                    HigherOrders = answers.GetValueOrDefault(t.Id)?.HigherOrders is { IsEmpty: false } sets ? sets : null,
-                    LeftOut = answers.GetValueOrDefault(t.Id)?.LeftOut is { IsEmpty: false } missing ? missing : null,
-                }),
-            ],
+            Targets = [.. system.Targets.Select(target => ToTargetDocument(target, answers.GetValueOrDefault(target.Id)))],
             Findings = assessment.Findings,
             Coverage = CoverageOf(assessment),
         };
     }
+
+    private static TargetDocument ToTargetDocument(DeploymentTarget target, TargetAssessment? result) =>
+        new()
+        {
+            Id = target.Id,
+            Name = target.Name,
+            Kind = target.Kind,
+            Platform = target.Platform,
+            Role = target.Role,
+            Variant = target.Variant,
+            StandsInFor = target.StandsInFor,
+            IsUnpublished = target.IsUnpublished,
+            Components = target.Components,
+            Dependencies = target.Dependencies,
+            Domains = target.Domains,
+            EntryPoints = target.EntryPoints,
+            Unlinked = target.Unlinked,
+            Unknowns = target.Unknowns,
+            Unreached = target.Unreached,
+            Coverage = target.Coverage,
+            Assessment = result?.EntryPoints,
+            OpenCalls = OmitIfEmpty(result?.OpenCalls),
+            Capacity = result?.Capacity,
+            Requests = result?.Requests,
+            JointLosses = result?.JointLosses,
+            Advice = result?.Advice,
+            Availability = result?.Availability,
+            HigherOrders = OmitIfEmpty(result?.HigherOrders),
+            LeftOut = OmitIfEmpty(result?.LeftOut),
+        };
+
+    private static ImmutableArray<T>? OmitIfEmpty<T>(ImmutableArray<T>? items) => items is { IsEmpty: false } ? items : null;
 
     private static Assessment FromDocument(SpofDocument document) =>
         new()

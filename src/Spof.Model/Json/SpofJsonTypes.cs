@@ -4,7 +4,7 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Spof.Model.Json;
 
-/// <summary>How each type of the model is written, found while compiling: a tool that is compiled to machine code cannot find it out later.</summary>
+/// <summary>Provides source-generated JSON metadata for the model, because Native AOT cannot create it at run time.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(SpofDocument))]
 [JsonSerializable(typeof(BaselineDocument))]
@@ -14,7 +14,7 @@ namespace Spof.Model.Json;
 [JsonSerializable(typeof(FragmentBody))]
 internal sealed partial class SpofJsonTypes : JsonSerializerContext
 {
-    /// <summary>Every enumeration is written by name.</summary>
+    /// <summary>The converters that write each enum by name.</summary>
     public static IReadOnlyList<JsonConverter> EnumerationNames { get; } =
     [
         Names<Access>(),
@@ -65,7 +65,7 @@ internal sealed partial class SpofJsonTypes : JsonSerializerContext
 
 internal static class JsonOptionsExtensions
 {
-    /// <summary>How a type is written with these options.</summary>
+    /// <summary>Returns the strongly typed serialization metadata for a type.</summary>
     public static JsonTypeInfo<T> TypeInfo<T>(this JsonSerializerOptions options) =>
         (JsonTypeInfo<T>)options.GetTypeInfo(typeof(T));
 }

@@ -5,14 +5,14 @@ using System.Text.Encodings.Web;
 namespace Spof.Model.Json;
 
 /// <summary>
-/// Writes JSON that stands alone: quotes, arrows and angle brackets stay readable, and what nobody would see is written by its number. Whoever
-/// puts it into a page must encode it.
+/// Encodes standalone JSON. Quotes, arrows and angle brackets stay readable, and invisible characters become Unicode escapes.
+/// The output must be encoded again before it is embedded in HTML.
 /// </summary>
 public sealed class VisibleJson : JavaScriptEncoder
 {
     private static readonly JavaScriptEncoder Relaxed = UnsafeRelaxedJsonEscaping;
 
-    /// <summary>The signs of ASCII that stay as they are; nearly all texts have no other.</summary>
+    /// <summary>The ASCII characters that need no escaping. Almost all strings contain only these.</summary>
     private static readonly SearchValues<char> Plain = SearchValues.Create([
         .. Enumerable.Range(0, 128).Where(c => !Relaxed.WillEncode(c)).Select(c => (char)c),
     ]);
@@ -55,7 +55,7 @@ public sealed class VisibleJson : JavaScriptEncoder
             return Relaxed.TryEncodeUnicodeScalar(unicodeScalar, buffer, bufferLength, out numberOfCharactersWritten);
         }
 
-        // Beyond the basic plane the relaxed encoder writes every sign by its number.
+        // The relaxed encoder escapes everything outside the Basic Multilingual Plane, so four digits are enough here.
         return new Span<char>(buffer, bufferLength).TryWrite($"\\u{unicodeScalar:X4}", out numberOfCharactersWritten);
     }
 }

@@ -1,11 +1,14 @@
 namespace Spof.Model;
 
-/// <summary>Values that are put together from other values: each may hold another one twice, so that a few lines would fill any memory.</summary>
+/// <summary>
+/// Limits values that are composed of other values. Each value can include another one twice, so a few lines could otherwise
+/// exhaust the memory.
+/// </summary>
 public static class ComposedValue
 {
-    /// <summary>The longest that is read, in characters.</summary>
+    /// <summary>The maximum length of a composed value, in characters.</summary>
     public const int MaxLength = 64 * 1024;
 
-    /// <summary>Why a longer one is not known.</summary>
+    /// <summary>The reason that is reported when a longer value is treated as unknown.</summary>
     public static readonly string TooLong = $"the value is longer than {MaxLength} characters";
 }

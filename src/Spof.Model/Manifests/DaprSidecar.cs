@@ -1,53 +1,56 @@
 namespace Spof.Model;
 
-/// <summary>The sidecar of Dapr beside a program, with all that is in its scope.</summary>
-/// <param name="AppId">What others call the program.</param>
-/// <param name="At">Where it is asked for.</param>
+/// <summary>Represents the Dapr sidecar of a program, with the components, subscriptions and policies in its scope.</summary>
+/// <param name="AppId">The Dapr app id by which other programs call the program.</param>
+/// <param name="At">The declaration that enables the sidecar.</param>
 public sealed record DaprSidecar(string AppId, Evidence At)
 {
-    /// <summary>The technologies of the parts of the control plane.</summary>
+    /// <summary>The technology names of the Dapr control plane services.</summary>
     public const string Placement = "Dapr placement",
         Scheduler = "Dapr scheduler",
         Sentry = "Dapr sentry",
         Operator = "Dapr operator";
 
-    /// <summary>Id of the workload that it is, where it can be lost without the program; null where the two are one instance.</summary>
+    /// <summary>The workload id of a sidecar that can fail separately; null if it runs in the program's instance.</summary>
     public string? WorkloadId { get; init; }
 
-    /// <summary>True where the platform runs the control plane.</summary>
+    /// <summary>True if the platform manages the Dapr control plane.</summary>
     public bool IsManaged { get; init; }
 
     public ImmutableArray<DaprComponent> Components { get; init; } = [];
 
     public ImmutableArray<DaprSubscription> Subscriptions { get; init; } = [];
 
-    /// <summary>What its resiliency policies do for calls: by <c>apps/ID</c>, <c>actors/TYPE</c> and <c>components/NAME</c>, and without the name for all others.</summary>
+    /// <summary>
+    /// The resiliency policies by target: <c>apps/ID</c>, <c>actors/TYPE</c> or <c>components/NAME</c>. A key without the last
+    /// part holds the default for that kind of target.
+    /// </summary>
     public ImmutableDictionary<string, Resilience> Policies { get; init; } = ImmutableDictionary<string, Resilience>.Empty;
 }
 
 /// <summary>A state store, pub/sub, binding, secret store or HTTP endpoint.</summary>
-/// <param name="Name">What code calls it.</param>
-/// <param name="Type">Such as <c>state.redis</c>.</param>
-/// <param name="Technology">What the sidecar speaks to its server, as <see cref="CodeDependency.Technology"/> has it.</param>
-/// <param name="Address">Of its server; null where it has none.</param>
-/// <param name="At">Where it is declared.</param>
+/// <param name="Name">The name by which code refers to the component.</param>
+/// <param name="Type">The Dapr component type, such as <c>state.redis</c>.</param>
+/// <param name="Technology">The kind of backing server, as in <see cref="CodeDependency.Technology"/>.</param>
+/// <param name="Address">The address of the backing server; null if there is none.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record DaprComponent(string Name, string Type, string Technology, Setting? Address, Evidence At)
 {
-    /// <summary>True where it is given to this program by name, and not to all.</summary>
+    /// <summary>True if the component's scopes name this program; false if it is available to all programs.</summary>
     public bool IsScoped { get; init; }
 
     public bool KeepsActorState { get; init; }
 
-    /// <summary>Of a pub/sub: true where messages wait for a subscriber that is away.</summary>
+    /// <summary>For a pub/sub component, true if messages are retained while a subscriber is unavailable.</summary>
     public bool KeepsMessages { get; init; }
 
-    /// <summary>True where the sidecar ends if it does not reach the server while it starts.</summary>
+    /// <summary>True if the sidecar exits when it cannot reach the backing server at startup.</summary>
     public bool IsNeededAtStart { get; init; }
 }
 
-/// <summary>Messages that the sidecar posts to the program.</summary>
-/// <param name="Component">Name of the pub/sub.</param>
-/// <param name="Topic">Null for an input binding.</param>
-/// <param name="Path">The route that takes them.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>A subscription or input binding whose messages the sidecar posts to the program.</summary>
+/// <param name="Component">The name of the Dapr component.</param>
+/// <param name="Topic">The topic; null for an input binding.</param>
+/// <param name="Path">The route that receives the messages.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record DaprSubscription(string Component, string? Topic, string Path, Evidence At);

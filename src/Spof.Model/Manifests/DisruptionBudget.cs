@@ -2,18 +2,18 @@ using System.Globalization;
 
 namespace Spof.Model;
 
-/// <summary>What a PodDisruptionBudget states about instances that are taken away on purpose.</summary>
-/// <param name="IsLeast">True for those that must stay (<c>minAvailable</c>), false for those that may go (<c>maxUnavailable</c>).</param>
-/// <param name="Value">A number, or a share with a percent sign.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>Represents a PodDisruptionBudget, which limits voluntary evictions.</summary>
+/// <param name="IsLeast">True if the value is <c>minAvailable</c>; false if it is <c>maxUnavailable</c>.</param>
+/// <param name="Value">A number, or a percentage with a percent sign.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record DisruptionBudget(bool IsLeast, string Value, Evidence At)
 {
-    /// <summary>The instances of all workloads that it selects; null where that is one workload.</summary>
+    /// <summary>The total instances of all selected workloads; null if only one workload is selected.</summary>
     public Count? Covered { get; init; }
 
     /// <summary>
-    /// True when not one of so many instances may go. Shares are rounded up, both of those that stay and of those that may go, as Kubernetes does
-    /// it; where the number of instances varies, only what holds for every number counts.
+    /// Returns whether none of the given instances can be evicted. As in Kubernetes, percentages are rounded up for both kinds
+    /// of value. If the instance count varies, the result is true only if it holds for every count.
     /// </summary>
     public bool LetsNoneGo(Count instances)
     {
@@ -23,9 +23,16 @@ public sealed record DisruptionBudget(bool IsLeast, string Value, Evidence At)
             return false;
         }
 
-        return !IsLeast ? value == 0
-            : isShare
-                ? value >= 100 || (instances is { IsExact: true, Max: { } exact } && Math.Ceiling(value * exact / 100) >= exact)
-            : instances.Max is { } most && value >= most;
+        if (!IsLeast)
+        {
+            return value == 0;
+        }
+
+        if (isShare)
+        {
+            return value >= 100 || (instances is { IsExact: true, Max: { } exact } && Math.Ceiling(value * exact / 100) >= exact);
+        }
+
+        return instances.Max is { } maxInstances && value >= maxInstances;
     }
 }

@@ -1,29 +1,31 @@
 namespace Spof.Model;
 
-/// <summary>What reading the manifests of a repository gave: one declaration set per deployment target.</summary>
+/// <summary>The result of reading the manifests of a repository: one set of declarations per deployment target.</summary>
 public sealed record ManifestModel
 {
     public ImmutableArray<TargetDeclaration> Targets { get; init; } = [];
 
-    /// <summary>Files that were read, relative to the scanned root, with the format they were read as.</summary>
+    /// <summary>The files that were read, relative to the scanned root, with their formats.</summary>
     public ImmutableArray<InputFile> Inputs { get; init; } = [];
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
-    /// <summary>Files and names of variables or parameters that the user gives, and that nothing takes.</summary>
+    /// <summary>The files, variables and parameters that the user specified but no manifest uses.</summary>
     public ImmutableArray<string> UnusedStatements { get; init; } = [];
 
-    /// <summary>What comments and annotations of these files tell us, or other scanners, to pass over.</summary>
+    /// <summary>The comments and annotations that suppress checks of this tool or of other scanners.</summary>
     public ImmutableArray<Suppression> Suppressions { get; init; } = [];
 
     public static ManifestModel Empty { get; } = new();
 }
 
+/// <summary>A file that was read, with the name of its format.</summary>
 public sealed record InputFile(string Path, string Format);
 
+/// <summary>Specifies the format that declares a deployment target.</summary>
 public enum TargetKind
 {
-    /// <summary>No manifest: the deployable projects themselves.</summary>
+    /// <summary>The deployable projects themselves, without a manifest.</summary>
     Code,
     Kubernetes,
     Compose,
@@ -36,23 +38,23 @@ public enum TargetKind
 /// <summary>The manifests that are deployed together.</summary>
 public sealed record TargetDeclaration
 {
-    /// <summary><c>k8s</c>, <c>compose:&lt;project&gt;</c>, …</summary>
+    /// <summary>The id of the target, such as <c>k8s</c> or <c>compose:&lt;project&gt;</c>.</summary>
     public required string Id { get; init; }
 
     public required TargetKind Kind { get; init; }
 
     public required string Name { get; init; }
 
-    /// <summary>Of an app host: the format that its publisher writes; null where it names none, and for all other targets.</summary>
+    /// <summary>For an AppHost, the format that its publisher writes; null if it has none, and for all other targets.</summary>
     public TargetKind? Platform { get; init; }
 
     /// <summary>True for infrastructure as code.</summary>
     public bool IsCloud => Kind is TargetKind.Terraform or TargetKind.CloudFormation or TargetKind.Arm;
 
-    /// <summary>Environment that the target is for when it is another one than the scan asks about; null otherwise.</summary>
+    /// <summary>The environment of the target if it differs from the scanned environment; otherwise null.</summary>
     public string? OtherEnvironment { get; init; }
 
-    /// <summary>Of infrastructure as code: the one environment that the tags of its resources name; null where they name none or several.</summary>
+    /// <summary>For infrastructure as code, the environment in the resource tags; null if they name none or several.</summary>
     public string? TaggedEnvironment { get; init; }
 
     /// <inheritdoc cref="DeploymentTarget.IsUnpublished"/>
@@ -61,16 +63,21 @@ public sealed record TargetDeclaration
     /// <summary>The classes that its ingress controllers serve, also for the Ingresses of other repositories.</summary>
     public ImmutableArray<ServedClass> IngressClasses { get; init; } = [];
 
-    /// <summary>Name of the values or overlay that it is rendered with, such as "prod"; null for the default.</summary>
+    /// <summary>
+    /// The name of the values or overlay that the target is rendered with, such as "prod"; null for the default.
+    /// </summary>
     public string? Variant { get; init; }
 
-    /// <summary>True for another form of workloads that a judged target deploys. It is compared with that, and assessed only on request.</summary>
+    /// <summary>
+    /// True if the target is an alternative form of an analyzed target. It is compared with that target, and is itself analyzed
+    /// only on request.
+    /// </summary>
     public bool IsVariant { get; init; }
 
-    /// <summary>What is not read of it and counts only where it is judged, as for a variant.</summary>
+    /// <summary>The gaps that count only if this target is analyzed, such as those of a variant.</summary>
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
-    /// <summary>Paths of what asks for its charts and overlays.</summary>
+    /// <summary>The paths of the files that request the rendering of the target's charts and overlays.</summary>
     public ImmutableArray<string> RenderedFrom { get; init; } = [];
 
     public ImmutableArray<WorkloadDeclaration> Workloads { get; init; } = [];
@@ -82,19 +89,20 @@ public sealed record TargetDeclaration
     /// <summary>The custom domains and DNS zones that its cloud resources declare.</summary>
     public ImmutableArray<CustomDomainDeclaration> CustomDomains { get; init; } = [];
 
-    /// <summary>What proxies answer themselves beside their routes.</summary>
+    /// <summary>The ports on which proxies respond directly instead of forwarding requests.</summary>
     public ImmutableArray<OwnAnswerDeclaration> OwnAnswers { get; init; } = [];
 
     public ImmutableArray<ExposureDeclaration> Exposures { get; init; } = [];
 
     public ImmutableArray<DomainDeclaration> Domains { get; init; } = [];
 
-    /// <summary>Traffic that a network policy allows: a hint that one needs the other, never proof.</summary>
+    /// <summary>The traffic that network policies allow. It suggests a dependency, but does not prove one.</summary>
     public ImmutableArray<TrafficDeclaration> Traffic { get; init; } = [];
 
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 }
 
+/// <summary>Specifies whether a workload runs continuously, once, or on a schedule.</summary>
 public enum WorkloadRole
 {
     Service,
@@ -102,29 +110,31 @@ public enum WorkloadRole
     ScheduledJob,
 }
 
-/// <summary>Something that runs: a Deployment, StatefulSet, Pod, Compose service, operator resource, managed service.</summary>
+/// <summary>A declared workload, such as a Deployment, Pod, Compose service, operator resource or managed service.</summary>
 public sealed record WorkloadDeclaration
 {
-    /// <summary>Logical id: <c>k8s:&lt;ns&gt;/&lt;Kind&gt;/&lt;name&gt;</c>, <c>compose:&lt;project&gt;/&lt;service&gt;</c>.</summary>
+    /// <summary>
+    /// The logical id, such as <c>k8s:&lt;ns&gt;/&lt;Kind&gt;/&lt;name&gt;</c> or <c>compose:&lt;project&gt;/&lt;service&gt;</c>.
+    /// </summary>
     public required string Id { get; init; }
 
     public required string Name { get; init; }
 
-    /// <summary>Kubernetes namespace or Compose project: the scope in which short host names are looked up.</summary>
+    /// <summary>The Kubernetes namespace or Compose project in which short host names are resolved.</summary>
     public required string Scope { get; init; }
 
-    /// <summary>The manifest's own word: Deployment, StatefulSet, DaemonSet, Pod, Cluster, service, …</summary>
+    /// <summary>The kind as the manifest names it, such as Deployment, StatefulSet, DaemonSet, Cluster or service.</summary>
     public required string SourceKind { get; init; }
 
     public WorkloadRole Role { get; init; }
 
-    /// <summary>Instances; an absent number is resolved by the reader to the format's default.</summary>
+    /// <summary>The number of instances. If the manifest omits it, this is the default of the format.</summary>
     public required Count Instances { get; init; }
 
-    /// <summary>Where the number of instances stands (the <c>replicas:</c> line, or the object when the default applies).</summary>
+    /// <summary>The location of the instance count: the <c>replicas:</c> line, or the object if the default applies.</summary>
     public required Evidence InstancesAt { get; init; }
 
-    /// <summary>What an autoscaler keeps the instances at; null without one.</summary>
+    /// <summary>The CPU target of the workload's autoscaler; null without an autoscaler.</summary>
     public ScalingDeclaration? Scaling { get; init; }
 
     public ImmutableArray<ContainerDeclaration> Containers { get; init; } = [];
@@ -144,19 +154,19 @@ public sealed record WorkloadDeclaration
 
     public ImmutableArray<DependsOnDeclaration> DependsOn { get; init; } = [];
 
-    /// <summary>What a resource type or clustering variables say about replication; null when the manifest says nothing.</summary>
+    /// <summary>The replication that the resource type or clustering variables declare; null if none is declared.</summary>
     public ReplicationDeclaration? Replication { get; init; }
 
-    /// <summary>Kind of the component when the resource type decides it (an operator's or a cloud's database); else null.</summary>
+    /// <summary>The component kind if the resource type determines it, as for a managed database; otherwise null.</summary>
     public ComponentKind? Kind { get; init; }
 
-    /// <summary>Technology in words when the resource type decides it, such as "PostgreSQL".</summary>
+    /// <summary>The technology name, such as "PostgreSQL", if the resource type determines it; otherwise null.</summary>
     public string? Technology { get; init; }
 
-    /// <summary>Configuration objects, secrets and files that its containers take over; images are told by the containers.</summary>
+    /// <summary>The configuration objects, secrets and files that the containers use. Images are not included.</summary>
     public ImmutableArray<SharedPart> Configuration { get; init; } = [];
 
-    /// <summary>The objects without which its pods do not start.</summary>
+    /// <summary>The objects that the pods require in order to start.</summary>
     public ImmutableArray<RequiredObject> RequiredObjects { get; init; } = [];
 
     /// <summary>Cloud-specific facts; null if it is not a cloud resource.</summary>
@@ -165,29 +175,30 @@ public sealed record WorkloadDeclaration
     /// <summary>How to add a second instance in the format that declares it; null if the general advice applies.</summary>
     public Remedy? InstanceFix { get; init; }
 
-    /// <summary>Null for what runs without Dapr.</summary>
+    /// <summary>The Dapr sidecar; null if the workload runs without Dapr.</summary>
     public DaprSidecar? Dapr { get; init; }
 
-    /// <summary>The checks that it does not pass.</summary>
+    /// <summary>The configuration checks that the workload does not pass.</summary>
     public ImmutableArray<ConceptCheck> Checks { get; init; } = [];
 
-    /// <summary>Ids of the groups of machines on one of which it runs; empty where they are not declared.</summary>
+    /// <summary>The ids of the machine groups that the workload can run on; empty if they are not declared.</summary>
     public ImmutableArray<string> RunsOn { get; init; } = [];
 
-    /// <summary>Ids of the gateways through one of which it calls third parties; empty where it needs none, or where that is not known.</summary>
+    /// <summary>The ids of the alternative gateways for calls to third parties; empty if none is needed or known.</summary>
     public ImmutableArray<string> Egress { get; init; } = [];
 
-    /// <summary>What must stay up while nodes are drained; null where nothing says it.</summary>
+    /// <summary>The PodDisruptionBudget that applies when nodes are drained; null if there is none.</summary>
     public DisruptionBudget? DisruptionBudget { get; init; }
 
     public required Evidence At { get; init; }
 
-    /// <summary>Other definitions of the same object (variants in other files).</summary>
+    /// <summary>The other definitions of the same object in other files.</summary>
     public ImmutableArray<Evidence> Variants { get; init; } = [];
 
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 }
 
+/// <summary>Specifies how the instances of a workload are replaced during an update.</summary>
 public enum UpdateStyle
 {
     Unknown,
@@ -198,48 +209,49 @@ public enum UpdateStyle
     /// <summary>All instances are stopped before new ones start.</summary>
     AllAtOnce,
 
-    /// <summary>Replaced only when a person deletes an instance.</summary>
+    /// <summary>An instance is replaced only when a person deletes it.</summary>
     Manual,
 }
 
-/// <summary>What the platform does automatically when an instance stops or is unhealthy.</summary>
+/// <summary>Specifies what the platform does automatically when an instance exits or is unhealthy.</summary>
 public enum SelfRepair
 {
     Unknown,
 
-    /// <summary>Nothing: a person starts it again.</summary>
+    /// <summary>The instance must be restarted manually.</summary>
     None,
 
-    /// <summary>An instance whose process ended is started again; one that hangs stays as it is.</summary>
+    /// <summary>An instance is restarted when its process exits, but not when it hangs.</summary>
     OnExit,
 
-    /// <summary>An instance that ended or fails its health check is replaced.</summary>
+    /// <summary>An instance is replaced when it exits or fails its health check.</summary>
     OnExitOrUnhealthy,
 }
 
-/// <summary>What the platform does automatically when the host of an instance fails.</summary>
+/// <summary>Specifies what the platform does automatically when the host of an instance fails.</summary>
 public enum Relocation
 {
     Unknown,
 
-    /// <summary>Nothing: the instance is back when its host is.</summary>
+    /// <summary>The instance stays down until its host recovers.</summary>
     None,
 
     /// <summary>A new instance starts on another host.</summary>
     Elsewhere,
 
-    /// <summary>The same, once its volume, which one host alone can attach, is taken from the lost one.</summary>
+    /// <summary>A new instance starts on another host after its single-host volume is detached from the failed host.</summary>
     WithVolume,
 
-    /// <summary>The same, but not before the host is back or declared gone: no two instances may have one identity.</summary>
+    /// <summary>A new instance starts only after the host recovers or is removed, because identities must be unique.</summary>
     OnceHostIsGone,
 }
 
+/// <summary>A container of a declared workload.</summary>
 public sealed record ContainerDeclaration
 {
     public required string Name { get; init; }
 
-    /// <summary>Image reference as written, without digest secrets; null when only a build is given.</summary>
+    /// <summary>The image reference as written, without digest secrets; null if only a build is specified.</summary>
     public string? Image { get; init; }
 
     public Evidence? ImageAt { get; init; }
@@ -252,28 +264,29 @@ public sealed record ContainerDeclaration
 
     public ImmutableArray<Setting> Environment { get; init; } = [];
 
-    /// <summary>Command and arguments, for controllers and clustering flags; redacted.</summary>
+    /// <summary>The redacted command and arguments, which are used to detect controllers and clustering flags.</summary>
     public ImmutableArray<string> Arguments { get; init; } = [];
 
-    /// <summary>What it requests and what it is held to; null when nothing is declared.</summary>
+    /// <summary>The resource requests and limits; null if none are declared.</summary>
     public InstanceResources? Resources { get; init; }
 
-    /// <summary>The pages that the platform asks of it again and again.</summary>
+    /// <summary>The HTTP probes that the platform sends to the container.</summary>
     public ImmutableArray<ProbeDeclaration> Probes { get; init; } = [];
 }
 
-/// <param name="IsLiveness">True where an instance that fails it is restarted; false where it only gets no more requests.</param>
-/// <param name="Path">Path of the page, without a query.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>An HTTP liveness or readiness probe.</summary>
+/// <param name="IsLiveness">True if a failing instance is restarted; false if it only stops receiving requests.</param>
+/// <param name="Path">The request path, without a query.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record ProbeDeclaration(bool IsLiveness, string Path, Evidence At);
 
-/// <summary>How an image is built in this repository.</summary>
-/// <param name="Context">Folder relative to the scanned root.</param>
-/// <param name="Dockerfile">File relative to the scanned root.</param>
-/// <param name="EntryAssembly">Assembly name of <c>ENTRYPOINT dotnet X.dll</c> when the file shows it.</param>
-/// <param name="ProjectFiles">Project files that the Dockerfile builds or publishes, relative to the root, when it shows them.</param>
-/// <param name="At">Where the build is declared.</param>
-/// <param name="EntryAt">Where the entry point stands in the Dockerfile.</param>
+/// <summary>Describes how a container image is built in this repository.</summary>
+/// <param name="Context">The build context folder, relative to the scanned root.</param>
+/// <param name="Dockerfile">The path of the Dockerfile, relative to the scanned root.</param>
+/// <param name="EntryAssembly">The assembly name in <c>ENTRYPOINT dotnet X.dll</c>; null if the Dockerfile has none.</param>
+/// <param name="ProjectFiles">The project files that the Dockerfile builds or publishes, relative to the scanned root.</param>
+/// <param name="At">The location of the build declaration.</param>
+/// <param name="EntryAt">The location of the entry point in the Dockerfile.</param>
 public sealed record BuildDeclaration(
     string Context,
     string Dockerfile,
@@ -283,120 +296,127 @@ public sealed record BuildDeclaration(
     Evidence? EntryAt
 );
 
+/// <summary>Specifies where the data of a volume is stored.</summary>
 public enum VolumeKind
 {
-    /// <summary>Lives with the instance (emptyDir, anonymous, tmpfs).</summary>
+    /// <summary>The volume is deleted with the instance (emptyDir, anonymous volume, tmpfs).</summary>
     Ephemeral,
 
-    /// <summary>On one host (hostPath, local, bind mount, named volume of a plain engine).</summary>
+    /// <summary>The volume is on one host (hostPath, local, bind mount, named volume of a standalone engine).</summary>
     Host,
 
-    /// <summary>Claimed from the platform; its failure domain is the storage class's.</summary>
+    /// <summary>The volume is claimed from the platform. The storage class determines its failure domain.</summary>
     Claim,
 
-    /// <summary>ConfigMap, Secret or file mounted read-only.</summary>
+    /// <summary>The volume is a ConfigMap, a Secret or a file that is mounted read-only.</summary>
     Configuration,
 }
 
+/// <summary>A volume of a declared workload.</summary>
 public sealed record VolumeDeclaration(string Name, VolumeKind Kind, Evidence At)
 {
     private static readonly string[] NoData = ["backup", "dump", "initdb", "/var/log/", "/etc/"];
 
-    /// <summary>Where containers see it; empty where they mount only others; null where that is not known, or where they see it in several places.</summary>
+    /// <summary>
+    /// The path in the containers; empty if they mount only other volumes; null if it is unknown or not unique.
+    /// </summary>
     public string? MountPath { get; init; }
 
-    /// <summary>True where each instance has one of its own: a claim from a template, a folder of whichever node it runs on.</summary>
+    /// <summary>True if each instance has its own volume, such as a claim from a template or a folder on its node.</summary>
     public bool IsPerInstance { get; init; }
 
-    /// <summary>True where it outlives an instance, and does not lie where backups, logs or settings do.</summary>
+    /// <summary>True if the volume outlives an instance and is not mounted at a path for backups, logs or settings.</summary>
     public bool MayKeepData =>
         Kind is VolumeKind.Claim or VolumeKind.Host
         && MountPath != ""
         && !Array.Exists(NoData, word => $"{MountPath}/".Contains(word, StringComparison.OrdinalIgnoreCase));
 }
 
+/// <summary>Specifies the state that a dependency must reach before a workload starts.</summary>
 public enum StartCondition
 {
-    /// <summary>The other one was started.</summary>
+    /// <summary>The dependency has started.</summary>
     Started,
 
-    /// <summary>The other one reports healthy.</summary>
+    /// <summary>The dependency reports that it is healthy.</summary>
     Healthy,
 
-    /// <summary>The other one has ended well.</summary>
+    /// <summary>The dependency has completed successfully.</summary>
     Completed,
 }
 
-/// <param name="TargetId">Workload id.</param>
-/// <param name="Condition">What must be true of it before this one starts.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>A declared startup dependency on another workload.</summary>
+/// <param name="TargetId">The id of the workload that must start first.</param>
+/// <param name="Condition">The state that this workload must reach.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record DependsOnDeclaration(string TargetId, StartCondition Condition, Evidence At);
 
-/// <summary>What is declared about copies of a store and how one takes over from another.</summary>
+/// <summary>The declared replication and failover of a data store.</summary>
 public sealed record ReplicationDeclaration
 {
     public required ReplicationStyle Style { get; init; }
 
     public Failover Failover { get; init; } = Failover.Unknown;
 
-    /// <summary>Workloads that are members of the same cluster (three services that are one etcd); includes this one.</summary>
+    /// <summary>The workloads that form the same cluster, including this one, such as three services of one etcd.</summary>
     public ImmutableArray<string> Members { get; init; } = [];
 
-    /// <summary>Name of the cluster, such as the PATRONI_SCOPE.</summary>
+    /// <summary>The name of the cluster, such as the value of PATRONI_SCOPE.</summary>
     public string? ClusterName { get; init; }
 
-    /// <summary>Workloads that must be up for a failover to happen or to be known (the DCS of Patroni, sentinels).</summary>
+    /// <summary>The workloads that perform or announce a failover, such as Patroni's DCS or Redis sentinels.</summary>
     public ImmutableArray<string> CoordinatorHosts { get; init; } = [];
 
-    /// <summary>Standbys that each write waits for and without which it does not return; 0 when writes go on without them.</summary>
+    /// <summary>The number of standbys that must acknowledge each write; 0 if writes continue without them.</summary>
     public int SynchronousStandbys { get; init; }
 
-    /// <summary>What is stated about the copies of a broker's queues and topics.</summary>
+    /// <summary>The declared replication of a broker's queues and topics.</summary>
     public ImmutableArray<DestinationCopies> Destinations { get; init; } = [];
 
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 }
 
-/// <summary>Where instances may or must run, as declared.</summary>
+/// <summary>The declared constraints on where the instances of a workload run.</summary>
 public sealed record PlacementDeclaration
 {
-    /// <summary>Host that every instance runs on: a node name, or the one machine of a Compose project.</summary>
+    /// <summary>The host that runs all instances: a node name, or the single machine of a Compose project.</summary>
     public string? Host { get; init; }
 
-    /// <summary>What holds all instances on one host whose name is not known (a volume that one host alone can attach); else null.</summary>
+    /// <summary>The declaration that confines all instances to one unnamed host, such as a single-host volume; or null.</summary>
     public Evidence? OneHost { get; init; }
 
-    /// <summary>The same for a zone.</summary>
+    /// <summary>The declaration that confines all instances to one unnamed zone; null if there is none.</summary>
     public Evidence? OneZone { get; init; }
 
-    /// <summary>Zones that instances are limited to; empty when the manifest does not say.</summary>
+    /// <summary>The zones that the instances are limited to; empty if the manifest specifies none.</summary>
     public ImmutableArray<string> Zones { get; init; } = [];
 
-    /// <summary>Regions that instances are limited to; empty when the manifest does not say.</summary>
+    /// <summary>The regions that the instances are limited to; empty if the manifest specifies none.</summary>
     public ImmutableArray<string> Regions { get; init; } = [];
 
     public ImmutableArray<SpreadDeclaration> Spread { get; init; } = [];
 
-    /// <summary>Ids of other workloads from whose hosts the scheduler must keep the instances.</summary>
+    /// <summary>The ids of the other workloads that must not share a host with the instances.</summary>
     public ImmutableArray<string> ApartFrom { get; init; } = [];
 
     public ImmutableArray<Taint> Tolerations { get; init; } = [];
 
-    /// <summary>A node must have one label of each list; each as <c>key=value</c>.</summary>
+    /// <summary>The required node labels, as <c>key=value</c>. A node must have one label from each inner list.</summary>
     public ImmutableArray<ImmutableArray<string>> NodeLabels { get; init; } = [];
 
-    /// <summary>What limits the instances to the host, zones or regions above.</summary>
+    /// <summary>The declarations that set <see cref="Host"/>, <see cref="Zones"/> or <see cref="Regions"/>.</summary>
     public ImmutableArray<LimitDeclaration> LimitedBy { get; init; } = [];
 }
 
-/// <param name="Kind">Kind of the domains that the instances are limited to.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>A declaration that restricts instances to specific hosts, zones or regions.</summary>
+/// <param name="Kind">The kind of failure domain that the instances are restricted to.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record LimitDeclaration(DomainKind Kind, Evidence At);
 
-/// <summary>A rule that spreads instances over domains of one kind.</summary>
-/// <param name="Kind">Host or zone.</param>
-/// <param name="MaxSkew">Largest allowed difference between two domains; null for anti-affinity, which allows one instance a domain.</param>
-/// <param name="MinDomains">Number of domains the rule counts on at least, when declared.</param>
-/// <param name="IsHard">True when the scheduler must obey (DoNotSchedule, required); preferred forms guarantee nothing.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>A rule that spreads instances over failure domains of one kind.</summary>
+/// <param name="Kind">The kind of failure domain: host or zone.</param>
+/// <param name="MaxSkew">The largest allowed difference between two domains; null for anti-affinity (one instance each).</param>
+/// <param name="MinDomains">The minimum number of domains; null if it is not declared.</param>
+/// <param name="IsHard">True if the scheduler must obey the rule (DoNotSchedule, required); false for a preference.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record SpreadDeclaration(DomainKind Kind, int? MaxSkew, int? MinDomains, bool IsHard, Evidence At);

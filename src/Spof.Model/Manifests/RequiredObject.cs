@@ -7,7 +7,9 @@ namespace Spof.Model;
 /// <param name="At">The location of the reference.</param>
 public sealed record RequiredObject(string Name, bool IsDeclared, string? MissingKey, SourcePosition At)
 {
-    /// <summary>Returns what is missing, such as "key 'url' of Secret orders-db"; null if the reference is resolved.</summary>
+    /// <summary>
+    /// Describes the missing key or object, such as "key 'url' of Secret orders-db"; null if nothing is missing.
+    /// </summary>
     public string? DescribeMissing()
     {
         if (MissingKey is not null)

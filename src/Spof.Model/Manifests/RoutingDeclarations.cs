@@ -1,28 +1,31 @@
 namespace Spof.Model;
 
-/// <summary>A host name that workloads answer to.</summary>
+/// <summary>A declared host name that resolves to workloads.</summary>
 public sealed record NameDeclaration
 {
-    /// <summary>Logical id of the object that makes the name (<c>k8s:shop/Service/orders</c>); an alias of its only target.</summary>
+    /// <summary>
+    /// The logical id of the declaring object, such as <c>k8s:shop/Service/orders</c>. If the name has only one target, this id
+    /// is an alias of that target.
+    /// </summary>
     public required string Id { get; init; }
 
-    /// <summary>The short name, looked up in <see cref="Scope"/>, and any absolute names.</summary>
+    /// <summary>The short host name, which is resolved in <see cref="Scope"/>.</summary>
     public required string Name { get; init; }
 
     public required string Scope { get; init; }
 
     public ImmutableArray<string> OtherNames { get; init; } = [];
 
-    /// <summary>Workloads behind it (by selector, by operator, or the service itself). Several: any of them answers.</summary>
+    /// <summary>The ids of the workloads behind the name. If there are several, any one of them can respond.</summary>
     public ImmutableArray<string> WorkloadIds { get; init; } = [];
 
-    /// <summary>The one pod of a StatefulSet, or instance of a cloud's cluster, that it leads to; null where it leads to all.</summary>
+    /// <summary>The single StatefulSet pod or cloud cluster instance that the name resolves to; null for all of them.</summary>
     public string? Pod { get; init; }
 
-    /// <summary>Host that the name stands for (ExternalName, manual Endpoints).</summary>
+    /// <summary>The external host that the name resolves to (ExternalName, manual Endpoints); null if there is none.</summary>
     public EndpointAddress? External { get; init; }
 
-    /// <summary>What an operator says the name serves: read only copies, the primary, or both.</summary>
+    /// <summary>The operations available under the name. An operator may point it at read replicas or at the primary.</summary>
     public Access Serves { get; init; } = Access.Both;
 
     public ImmutableArray<PortMapping> Ports { get; init; } = [];
@@ -33,52 +36,57 @@ public sealed record NameDeclaration
     public required Evidence At { get; init; }
 }
 
-/// <param name="Name">Name of the port, when given.</param>
-/// <param name="Port">Port that callers use.</param>
-/// <param name="TargetPort">Port of the container, when it is a number.</param>
+/// <summary>Maps a port that callers use to a container port.</summary>
+/// <param name="Name">The name of the port; null if none is specified.</param>
+/// <param name="Port">The port that callers use.</param>
+/// <param name="TargetPort">The container port; null if it is not specified as a number.</param>
 public sealed record PortMapping(string? Name, int Port, int? TargetPort);
 
-/// <summary>A path from a proxy, ingress or gateway to what answers behind it.</summary>
+/// <summary>A route from a proxy, ingress or gateway to its backends.</summary>
 public sealed record RouteDeclaration
 {
-    /// <summary>Logical id: object id and path, such as <c>k8s:shop/Ingress/shop#/orders</c>, or the proxy's name id and location.</summary>
+    /// <summary>
+    /// The logical id: the object id and path, such as <c>k8s:shop/Ingress/shop#/orders</c>, or a proxy location.
+    /// </summary>
     public required string Id { get; init; }
 
-    /// <summary>Workload that forwards (nginx, HAProxy, a declared ingress controller); null when the platform does.</summary>
+    /// <summary>
+    /// The id of the forwarding workload, such as nginx or an ingress controller; null if the platform forwards.
+    /// </summary>
     public string? ViaWorkloadId { get; init; }
 
-    /// <summary>Of an Ingress: its class, empty where it names none; null for all other routes.</summary>
+    /// <summary>For an Ingress, its class, or empty if it specifies none; null for all other routes.</summary>
     public string? IngressClass { get; init; }
 
-    /// <summary>Port on which the proxy listens for this route, when known.</summary>
+    /// <summary>The port on which the proxy listens for this route; null if it is unknown.</summary>
     public int? ListenPort { get; init; }
 
     public string? Host { get; init; }
 
     public string? Path { get; init; }
 
-    /// <summary>What is sent on in place of the fixed beginning of <see cref="Path"/>, "/" where it is cut off; null where the path stays as it is.</summary>
+    /// <summary>The replacement for the fixed prefix of <see cref="Path"/>: "/" if it is stripped; null if it is kept.</summary>
     public string? SentPath
     {
         get;
         init => field = value is null ? null : Redaction.Path(value);
     }
 
-    /// <summary>Hosts that answer; one of them is enough, unless <see cref="IsSplit"/>.</summary>
+    /// <summary>The backends. One available backend is enough, unless <see cref="IsSplit"/> is true.</summary>
     public ImmutableArray<BackendDeclaration> Backends { get; init; } = [];
 
     /// <summary>
-    /// True when each backend takes a share of the requests by weight and none takes over for another, so that all are needed.
+    /// True if requests are split among the backends by weight without failover, so that all backends are required.
     /// </summary>
     public bool IsSplit { get; init; }
 
-    /// <summary>Why one of several backends does not always take over for another; null where it does, or where that is not known.</summary>
+    /// <summary>The reason why failover between the backends is unreliable; null if it is reliable or unknown.</summary>
     public Weakness? Weakness { get; init; }
 
-    /// <summary>How the proxy calls what answers: its time limit and how often it tries; null when that is not known.</summary>
+    /// <summary>The timeout and retries with which the proxy calls its backends; null if they are unknown.</summary>
     public Resilience? Client { get; init; }
 
-    /// <summary>Id of the name whose callers a mesh sends along this route; null for every other route.</summary>
+    /// <summary>The id of the host name whose traffic a service mesh sends along this route; null for other routes.</summary>
     public string? Intercepts { get; init; }
 
     /// <summary>True when the route itself is public (an Ingress, a Gateway route with a public listener).</summary>
@@ -87,13 +95,14 @@ public sealed record RouteDeclaration
     public required Evidence At { get; init; }
 }
 
-/// <param name="Address">Host that answers, looked up in <see cref="Scope"/>.</param>
-/// <param name="Scope">Scope for short names.</param>
-/// <param name="IsBackup">Used only when the others are away.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>A backend of a proxy route.</summary>
+/// <param name="Address">The address of the backend.</param>
+/// <param name="Scope">The scope in which a short host name is resolved.</param>
+/// <param name="IsBackup">True if the backend is used only when the others are unavailable.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record BackendDeclaration(EndpointAddress Address, string Scope, bool IsBackup, Evidence At)
 {
-    /// <summary>True where the proxy looks the name up when it starts, and ends if there is none.</summary>
+    /// <summary>True if the proxy resolves the host name at startup and exits if it does not exist.</summary>
     public bool IsResolvedAtStart { get; init; }
 }
 
@@ -102,11 +111,12 @@ public sealed record BackendDeclaration(EndpointAddress Address, string Scope, b
 /// <param name="At">The resource that declares it.</param>
 public sealed record CustomDomainDeclaration(string Host, SourcePosition At);
 
-/// <summary>A proxy answers some requests itself: with static files, a fixed reply.</summary>
-/// <param name="WorkloadId">Workload that runs the proxy.</param>
-/// <param name="Port">Port of the container.</param>
+/// <summary>A port on which a proxy responds directly to some requests, with static files or a fixed response.</summary>
+/// <param name="WorkloadId">The id of the workload that runs the proxy.</param>
+/// <param name="Port">The container port.</param>
 public sealed record OwnAnswerDeclaration(string WorkloadId, int Port);
 
+/// <summary>Specifies the mechanism that exposes a workload to external callers.</summary>
 public enum ExposureKind
 {
     Ingress,
@@ -116,28 +126,29 @@ public enum ExposureKind
     PublishedPort,
 }
 
-/// <summary>Something that callers outside can reach: a candidate entry point.</summary>
-/// <param name="Id">Logical id of the exposing object.</param>
-/// <param name="Kind">How it is exposed.</param>
-/// <param name="TargetId">Id of the name, workload or route that is exposed.</param>
-/// <param name="Port">Public port, when known.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>An endpoint that external callers can reach, and therefore a candidate entry point.</summary>
+/// <param name="Id">The logical id of the exposing object.</param>
+/// <param name="Kind">The mechanism that exposes it.</param>
+/// <param name="TargetId">The id of the exposed host name, workload or route.</param>
+/// <param name="Port">The public port; null if it is unknown.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record ExposureDeclaration(string Id, ExposureKind Kind, string TargetId, int? Port, Evidence At);
 
-/// <summary>A failure domain that the manifests themselves name.</summary>
-/// <param name="Id"><c>domain:host/…</c>, <c>domain:zone/…</c>, <c>domain:region/…</c>.</param>
-/// <param name="Kind">Its kind.</param>
-/// <param name="ParentId">Enclosing domain when declared.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>A failure domain that a manifest names explicitly.</summary>
+/// <param name="Id">The logical id: <c>domain:host/…</c>, <c>domain:zone/…</c> or <c>domain:region/…</c>.</param>
+/// <param name="Kind">The kind of failure domain.</param>
+/// <param name="ParentId">The id of the enclosing domain; null if none is declared.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record DomainDeclaration(string Id, DomainKind Kind, string? ParentId, Evidence At);
 
-/// <param name="FromWorkloadId">Workload that may call.</param>
-/// <param name="ToWorkloadId">Workload that may be called.</param>
-/// <param name="At">The rule that allows it.</param>
+/// <summary>Traffic between two workloads that a network policy allows.</summary>
+/// <param name="FromWorkloadId">The id of the workload that may call.</param>
+/// <param name="ToWorkloadId">The id of the workload that may be called.</param>
+/// <param name="At">The location of the rule that allows the traffic.</param>
 public sealed record TrafficDeclaration(string FromWorkloadId, string ToWorkloadId, Evidence At);
 
 /// <summary>An IngressClass with the workload that serves it.</summary>
-/// <param name="Name">Its name; empty in a second entry for the default class.</param>
-/// <param name="WorkloadId">The controller.</param>
-/// <param name="At">Where it stands.</param>
+/// <param name="Name">The name of the class. The default class has a second entry with an empty name.</param>
+/// <param name="WorkloadId">The id of the ingress controller's workload.</param>
+/// <param name="At">The location of the declaration.</param>
 public sealed record ServedClass(string Name, string WorkloadId, Evidence At);

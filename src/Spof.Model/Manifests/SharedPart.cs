@@ -1,5 +1,6 @@
 namespace Spof.Model;
 
+/// <summary>Specifies the kind of resource that the instances of a workload share.</summary>
 public enum SharedPartKind
 {
     Image,
@@ -8,8 +9,8 @@ public enum SharedPartKind
 }
 
 /// <summary>A resource that all instances of a workload share. A bad change to it affects all its users at once.</summary>
-/// <param name="Kind">What it is.</param>
-/// <param name="Id">Logical id: <c>image:&lt;reference&gt;</c>, that of the Kubernetes object, <c>file:&lt;path&gt;</c>.</param>
-/// <param name="Name">Its name as a person writes it.</param>
-/// <param name="At">Where this workload uses it.</param>
+/// <param name="Kind">The kind of resource.</param>
+/// <param name="Id">The logical id: <c>image:&lt;reference&gt;</c>, <c>file:&lt;path&gt;</c> or a Kubernetes object id.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="At">The location where the workload uses the resource.</param>
 public sealed record SharedPart(SharedPartKind Kind, string Id, string Name, Evidence At);

@@ -1,9 +1,12 @@
 namespace Spof.Model;
 
-/// <summary>The parts of a container image reference.</summary>
+/// <summary>Extracts the parts of a container image reference.</summary>
 internal static class ImageName
 {
-    /// <summary>Repository without registry, tag and digest: <c>acme/shop/orders</c> of <c>reg.acme.io:5000/acme/shop/orders:1.2@sha256:…</c>.</summary>
+    /// <summary>
+    /// Returns the repository without registry, tag and digest, such as <c>acme/shop/orders</c> for
+    /// <c>reg.acme.io:5000/acme/shop/orders:1.2@sha256:…</c>.
+    /// </summary>
     public static string Repository(string image)
     {
         var at = image.IndexOf('@', StringComparison.Ordinal);
@@ -21,7 +24,10 @@ internal static class ImageName
             : name;
     }
 
-    /// <summary>Repository with what says the product when the last part alone does not: <c>mssql/server</c>, <c>orders</c>.</summary>
+    /// <summary>
+    /// Returns the last segment of the repository, such as <c>orders</c>. If that segment is generic, returns the whole
+    /// repository, such as <c>mssql/server</c>.
+    /// </summary>
     public static string Last(string image)
     {
         var repository = Repository(image);
@@ -29,7 +35,10 @@ internal static class ImageName
         return last is "server" or "controller" or "all-in-one" ? repository : last;
     }
 
-    /// <summary>The last part of the repository, also where variables that nobody set stand beside it: <c>cart</c> of <c>${REPO}/cart:${TAG:-latest}</c>.</summary>
+    /// <summary>
+    /// Returns the last segment of the repository even if the reference has unresolved variables, such as <c>cart</c> for
+    /// <c>${REPO}/cart:${TAG:-latest}</c>.
+    /// </summary>
     public static string Short(string image)
     {
         var name = image[(image.LastIndexOf('/') + 1)..];

@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace Spof.Model;
 
-/// <summary>Which images are a known product, such as a store or a proxy, and which are programs that only carry its name.</summary>
+/// <summary>Recognizes images of known products, such as stores and proxies, and rejects images that only mention one.</summary>
 internal static class ProductImages
 {
     public const string AdminInterface = "admin interface";
@@ -14,7 +14,7 @@ internal static class ProductImages
     public const string TestMailServer = "test mail server";
     public const string TraceServer = "trace server";
 
-    // The first match wins: exporters, dashboards and operators of a store are not the store.
+    // The first match wins, so exporters, dashboards and operators are listed before the stores that they are named after.
     private static readonly (string Name, ComponentKind Kind, string Technology)[] Products =
     [
         ("node-exporter", ComponentKind.Workload, MetricsExporter),
@@ -123,7 +123,9 @@ internal static class ProductImages
         StringComparison.Ordinal
     );
 
-    /// <summary>Words of a name that leave a product what it is: <c>redis-cluster</c>, <c>cp-kafka-arm64</c>, <c>postgres-16-alpine</c>.</summary>
+    /// <summary>
+    /// Words that denote an edition of the same product, as in <c>redis-cluster</c> or <c>postgres-16-alpine</c>.
+    /// </summary>
     private static readonly HashSet<string> Editions = new(StringComparer.OrdinalIgnoreCase)
     {
         "server",
@@ -181,7 +183,7 @@ internal static class ProductImages
         "local",
     };
 
-    /// <summary>What proxies are besides, and stores are not.</summary>
+    /// <summary>Additional edition words that apply only to proxies.</summary>
     private static readonly HashSet<string> ProxyEditions = new(StringComparer.OrdinalIgnoreCase)
     {
         "ingress",
@@ -195,7 +197,7 @@ internal static class ProductImages
         "web",
     };
 
-    /// <summary>Parts and companions of what takes logs, traces and metrics.</summary>
+    /// <summary>Additional edition words for the components of log, trace and metrics servers.</summary>
     private static readonly HashSet<string> TelemetryEditions = new(StringComparer.OrdinalIgnoreCase)
     {
         "agent",
@@ -215,7 +217,9 @@ internal static class ProductImages
         "one",
     };
 
-    /// <summary>Words that make a tool of those who run the system of a store's name.</summary>
+    /// <summary>
+    /// Maps suffixes that identify an operations tool for a store, as in <c>redis-exporter</c>, to a technology.
+    /// </summary>
     private static readonly Dictionary<string, string> Tools = new(StringComparer.OrdinalIgnoreCase)
     {
         ["exporter"] = MetricsExporter,
@@ -225,7 +229,7 @@ internal static class ProductImages
         ["ui"] = AdminInterface,
     };
 
-    /// <summary>Words before the name of a product that make it the object of a tool: <c>backup-postgres</c>, <c>wait-for-mysql</c>.</summary>
+    /// <summary>Prefixes that identify a utility for a product, as in <c>backup-postgres</c> or <c>wait-for-mysql</c>.</summary>
     private static readonly HashSet<string> Tasks = new(StringComparer.OrdinalIgnoreCase)
     {
         "backup",
@@ -243,7 +247,7 @@ internal static class ProductImages
         "mock",
     };
 
-    /// <summary>Owners of repositories that publish products.</summary>
+    /// <summary>The registry accounts that publish official product images.</summary>
     private static readonly HashSet<string> Publishers = new(StringComparer.OrdinalIgnoreCase)
     {
         "library",
@@ -266,8 +270,8 @@ internal static class ProductImages
     };
 
     /// <summary>
-    /// Kind and technology of the product that an image is; null for everything else. The last word that is no edition says what a name
-    /// means: <c>shop-redis</c> is a Redis, <c>redis-gateway</c> a gateway.
+    /// Returns the kind and technology of the product in an image; null if it is not a known product. The last word that is not
+    /// an edition decides: <c>shop-redis</c> is Redis, but <c>redis-gateway</c> is not.
     /// </summary>
     public static (ComponentKind Kind, string Technology)? ProductFromImage(string image)
     {
@@ -294,14 +298,14 @@ internal static class ProductImages
         return null;
     }
 
-    /// <summary>Kind and technology of a name that is the product's own, such as a service called <c>mongodb</c>.</summary>
+    /// <summary>Returns the kind and technology of the product with exactly this name, such as <c>mongodb</c>; or null.</summary>
     public static (ComponentKind Kind, string Technology)? ProductFromName(string name)
     {
         var (product, kind, technology) = Array.Find(Products, p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
         return product is null ? null : (kind, technology);
     }
 
-    /// <summary>True for an image that its maker publishes under the plain name of the product, so that it is nobody's own program.</summary>
+    /// <summary>Returns whether an image is an official product image, and therefore not one of the user's programs.</summary>
     public static bool IsPublished(string image)
     {
         var repository = ImageName.Repository(image);
@@ -322,7 +326,7 @@ internal static class ProductImages
             _ => false,
         };
 
-    /// <summary>The words before and after those of a product; null where the name does not hold them.</summary>
+    /// <summary>Returns the words before and after a product name; null if the name does not contain it as whole words.</summary>
     private static (string[] Before, string[] After)? WordsAround(string name, string product)
     {
         for (

@@ -1,11 +1,11 @@
 namespace Spof.Model;
 
-/// <summary>What <c>org.yml</c> says about how the repositories of one system belong together.</summary>
+/// <summary>The settings in <c>org.yml</c>, which describe how the repositories of one system are joined.</summary>
 public sealed record OrganizationSettings
 {
     public static OrganizationSettings Default { get; } = new();
 
-    /// <summary>Name of the system; null for the usual one.</summary>
+    /// <summary>The name of the system; null for the default name.</summary>
     public string? System { get; init; }
 
     public ImmutableArray<NamespaceRule> Namespaces { get; init; } = [];
@@ -13,15 +13,16 @@ public sealed record OrganizationSettings
     public ImmutableArray<JoinRule> Joins { get; init; } = [];
 }
 
-/// <param name="Match">Name or pattern of repositories.</param>
-/// <param name="Namespace">Where their manifests that name no namespace are deployed.</param>
-/// <param name="At">Where it is stated.</param>
+/// <summary>Assigns a default Kubernetes namespace to repositories.</summary>
+/// <param name="Match">The name or pattern of the repositories.</param>
+/// <param name="Namespace">The namespace for manifests that do not specify one.</param>
+/// <param name="At">The location of the rule.</param>
 public sealed record NamespaceRule(string Match, string Namespace, SourcePosition At);
 
-/// <summary>Says who answers to a name that no repository provides, or that several do.</summary>
-/// <param name="Need">The name, or a pattern.</param>
-/// <param name="In">Name or pattern of the repositories that need it; null for all.</param>
-/// <param name="Provider">Name of the repository that answers.</param>
-/// <param name="Name">What that calls it; null where it has the same name there, or provides only one of that kind.</param>
-/// <param name="At">Where it is stated.</param>
+/// <summary>Selects the provider of a name that no repository provides, or that several provide.</summary>
+/// <param name="Need">The needed name, or a pattern.</param>
+/// <param name="In">The name or pattern of the repositories that need it; null for all.</param>
+/// <param name="Provider">The name of the providing repository.</param>
+/// <param name="Name">The name in the providing repository; null if it is the same, or the only one of its kind.</param>
+/// <param name="At">The location of the rule.</param>
 public sealed record JoinRule(string Need, string? In, string Provider, string? Name, SourcePosition At);

@@ -1,10 +1,10 @@
 namespace Spof.Model;
 
-/// <summary>Something that the user states in a settings file and that cannot be meant; the message names file and line.</summary>
+/// <summary>The exception that is thrown for an invalid entry in a settings file. The message includes file and line.</summary>
 public sealed class SettingsException(SourcePosition at, string problem) : Exception($"{at}: {problem}")
 {
     public SourcePosition At { get; } = at;
 
-    /// <summary>The message without its place.</summary>
+    /// <summary>The message without the location.</summary>
     public string Problem { get; } = problem;
 }

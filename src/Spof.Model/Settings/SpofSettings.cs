@@ -1,20 +1,20 @@
 namespace Spof.Model;
 
-/// <summary>What the user states in <c>spof.yml</c>: facts that the files cannot tell, and what must not stop.</summary>
+/// <summary>The settings in <c>spof.yml</c>: facts that the scanned files do not show, entry points and gate options.</summary>
 public sealed record SpofSettings
 {
     public static SpofSettings Default { get; } = new();
 
-    /// <summary>The SHA-256 hash of the file's text, in hex, which shows whether a change touches it; null without a file.</summary>
+    /// <summary>The hexadecimal SHA-256 hash of the file, used to detect changes to it; null if there is no file.</summary>
     public string? Hash { get; init; }
 
-    /// <summary>Name of the system in reports.</summary>
+    /// <summary>The name of the system in reports.</summary>
     public string? System { get; init; }
 
-    /// <summary>Who answers for the repository in a merged system; null to ask Backstage and CODEOWNERS.</summary>
+    /// <summary>The owner of the repository in a merged system; null to use Backstage and CODEOWNERS.</summary>
     public string? Owner { get; init; }
 
-    /// <summary>Environment that chooses overlays; null for each workload's own, or Production.</summary>
+    /// <summary>The environment that selects overlays; null to use each workload's own environment, or Production.</summary>
     public string? Environment { get; init; }
 
     public ImmutableArray<EntryPointSetting> EntryPoints { get; init; } = [];
@@ -23,39 +23,40 @@ public sealed record SpofSettings
 
     public ImmutableArray<LinkSetting> Links { get; init; } = [];
 
-    /// <summary>Rule id or pattern with '*' to level; the most specific one wins.</summary>
+    /// <summary>The severities by rule id or '*' pattern. The most specific match wins.</summary>
     public ImmutableArray<RuleSetting> Rules { get; init; } = [];
 
-    /// <summary>Level from which the gate trips; null when the file does not say.</summary>
+    /// <summary>The minimum severity that fails the gate; null if the file does not specify it.</summary>
     public FindingLevel? FailOn { get; init; }
 
-    /// <summary>How much of what decides the answer must be known for a verdict, in percent.</summary>
+    /// <summary>The minimum coverage for a conclusive result, in percent.</summary>
     public double LeastCoverage { get; init; } = Assessment.UsualLeastCoverage;
 
-    /// <summary>True when an entry point whose estimated availability misses its target fails the scan.</summary>
+    /// <summary>True if the scan fails when the estimated availability of an entry point misses its target.</summary>
     public bool BudgetGate { get; init; }
 
-    /// <summary>The file of findings that do not trip the gate, from the scanned folder; null for none.</summary>
+    /// <summary>The path of the baseline file, relative to the scanned folder; null if there is none.</summary>
     public string? Baseline { get; init; }
 
-    /// <summary>True when what the baseline has is not listed either.</summary>
+    /// <summary>True to omit the findings that are in the baseline from reports.</summary>
     public bool NewOnly { get; init; }
 
     public StatedDeployments Deployments { get; init; } = new();
 
-    /// <summary>Glob patterns of manifests to read; empty for all.</summary>
+    /// <summary>The glob patterns of the manifests to read; empty for all.</summary>
     public ImmutableArray<string> Include { get; init; } = [];
 
     public ImmutableArray<string> Exclude { get; init; } = [];
 }
 
-/// <param name="Name">Name in reports.</param>
-/// <param name="Node">Id, alias, name or pattern with '*' of the exposing object or component.</param>
-/// <param name="Path">Path pattern when only one route of it is meant.</param>
-/// <param name="Tier">0 critical … 3; null for the default.</param>
-/// <param name="Owner">Owner.</param>
-/// <param name="Target">The SLO, in percent.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>An entry point that is configured in <c>spof.yml</c>.</summary>
+/// <param name="Name">The name in reports.</param>
+/// <param name="Node">The id, alias, name or '*' pattern of the exposing object or component.</param>
+/// <param name="Path">The path pattern that selects one route; null for all routes.</param>
+/// <param name="Tier">The tier, from 0 (most critical) to 3; null for the default.</param>
+/// <param name="Owner">The owner; null if none is specified.</param>
+/// <param name="Target">The availability target (SLO), in percent; null if none is specified.</param>
+/// <param name="At">The location of the setting.</param>
 public sealed record EntryPointSetting(
     string Name,
     string Node,
@@ -66,78 +67,83 @@ public sealed record EntryPointSetting(
     SourcePosition At
 )
 {
-    /// <summary>Availability target for reading, in percent, where it differs.</summary>
+    /// <summary>The availability target for reads, in percent; null to use <see cref="Target"/>.</summary>
     public double? ReadTarget { get; init; }
 
-    /// <summary>Availability target for writing, in percent, where it differs.</summary>
+    /// <summary>The availability target for writes, in percent; null to use <see cref="Target"/>.</summary>
     public double? WriteTarget { get; init; }
 }
 
-/// <summary>What stands in for a node that is away.</summary>
+/// <summary>Specifies the fallback that callers use when a node is unavailable.</summary>
 public enum FallbackKind
 {
-    /// <summary>Nothing: who needs the node fails without it, whatever the code seems to show.</summary>
+    /// <summary>There is no fallback. Callers fail, even if the code appears to have one.</summary>
     None,
 
-    /// <summary>An earlier answer.</summary>
+    /// <summary>Callers use a cached response.</summary>
     Cache,
 
-    /// <summary>The work waits and is done later.</summary>
+    /// <summary>Callers queue the work and complete it later.</summary>
     Queue,
 
-    /// <summary>Another provider, or a reduced answer.</summary>
+    /// <summary>Callers use another provider or return a reduced response.</summary>
     Alternate,
 }
 
-/// <summary>Facts about one node, or several by pattern.</summary>
+/// <summary>The facts that the user configures for one node, or for all nodes that match a pattern.</summary>
 public sealed record NodeSetting
 {
-    /// <summary>Id, alias, name, unique tail of an id, or pattern with '*'.</summary>
+    /// <summary>The id, alias, name, unique id suffix or '*' pattern that selects the nodes.</summary>
     public required string Match { get; init; }
 
     public int? Replicas { get; init; }
 
     public FailoverKind? Failover { get; init; }
 
-    /// <summary>Names of the domains that the instances are spread over, by kind.</summary>
+    /// <summary>The names of the failure domains that the instances are spread over, by kind.</summary>
     public ImmutableSortedDictionary<DomainKind, ImmutableArray<string>> Domains { get; init; } =
         ImmutableSortedDictionary<DomainKind, ImmutableArray<string>>.Empty;
 
-    /// <summary>Load and capacity of the node; null when nothing is stated.</summary>
+    /// <summary>The load and capacity of the node; null if they are not configured.</summary>
     public Capacity? Capacity { get; init; }
 
-    /// <summary>What stands in when the node is away, which the code need not show; null when nothing is stated.</summary>
+    /// <summary>The fallback when the node is unavailable, which may not be visible in code; null if not configured.</summary>
     public FallbackKind? Fallback { get; init; }
 
-    /// <summary>Availability in percent, as those who call the node see it.</summary>
+    /// <summary>The availability that callers of the node observe, in percent.</summary>
     public double? Availability { get; init; }
 
-    /// <summary>Availability in percent that a provider promises; a threshold for refunds, used where no availability is stated.</summary>
+    /// <summary>
+    /// The provider's SLA, in percent. It is only a refund threshold, so <see cref="Availability"/> overrides it.
+    /// </summary>
     public double? Sla { get; init; }
 
-    /// <summary>How critical the node is: 0 critical … 3.</summary>
+    /// <summary>The tier of the node, from 0 (most critical) to 3.</summary>
     public int? Tier { get; init; }
 
-    /// <summary>Mean time to repair.</summary>
+    /// <summary>The mean time to repair.</summary>
     public TimeSpan? RepairTime { get; init; }
 
-    /// <summary>True when the node is left out of the system.</summary>
+    /// <summary>True if the node is excluded from the system.</summary>
     public bool Ignore { get; init; }
 
     public required SourcePosition At { get; init; }
 }
 
-/// <param name="From">Id, alias, name or pattern of the component that needs.</param>
-/// <param name="To">Id, alias, name or pattern of what it needs.</param>
-/// <param name="Strength">Hard or soft; null cuts the dependency.</param>
-/// <param name="Reason">Why.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>A dependency that the user declares, overrides or removes in <c>spof.yml</c>.</summary>
+/// <param name="From">The id, alias, name or pattern of the dependent component.</param>
+/// <param name="To">The id, alias, name or pattern of its dependency.</param>
+/// <param name="Strength">Hard or soft; null to remove the dependency.</param>
+/// <param name="Reason">The justification; null if none is specified.</param>
+/// <param name="At">The location of the setting.</param>
 public sealed record LinkSetting(string From, string To, Strength? Strength, string? Reason, SourcePosition At);
 
-/// <param name="Pattern">Rule id, or the start of one with a '*' behind it for a family.</param>
-/// <param name="Level">Level of its findings.</param>
+/// <summary>The configured severity of one rule or a family of rules.</summary>
+/// <param name="Pattern">A rule id, or a prefix of rule ids followed by '*'.</param>
+/// <param name="Level">The severity of the findings.</param>
 public sealed record RuleSetting(string Pattern, FindingLevel Level)
 {
+    /// <summary>Returns whether the pattern matches a rule id, ignoring case.</summary>
     public bool Covers(string ruleId) =>
         Pattern.EndsWith('*')
             ? ruleId.StartsWith(Pattern[..^1], StringComparison.OrdinalIgnoreCase)

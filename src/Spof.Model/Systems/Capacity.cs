@@ -3,10 +3,10 @@ namespace Spof.Model;
 /// <summary>The source of a component's load figure.</summary>
 public enum LoadSource
 {
-    /// <summary>The user states the load at peak and what one instance can take.</summary>
+    /// <summary>The user specifies the peak load and the capacity of one instance.</summary>
     Declared,
 
-    /// <summary>An autoscaler keeps the instances at a target; they may carry less, and for a moment more.</summary>
+    /// <summary>The load is the target of an autoscaler. The actual load may be lower, or briefly higher.</summary>
     Autoscaler,
 }
 
@@ -15,28 +15,32 @@ public sealed record Capacity
 {
     public required LoadSource Source { get; init; }
 
-    /// <summary>Unit of the figures, such as "rps" or "cores".</summary>
+    /// <summary>The unit of the load and capacity, such as "rps" or "cores".</summary>
     public required string Unit { get; init; }
 
-    /// <summary>The peak load: the total of all instances if it is declared, or per instance if it is an autoscaler's target.</summary>
+    /// <summary>
+    /// The peak load: the total of all instances if it is declared, or per instance if it is an autoscaler's target.
+    /// </summary>
     public required decimal Load { get; init; }
 
     /// <summary>The guaranteed capacity of one instance: its declared maximum, or its CPU request.</summary>
     public required decimal Assured { get; init; }
 
-    /// <summary>The maximum capacity of one instance: its declared maximum or its CPU limit; null if only its host limits it.</summary>
+    /// <summary>
+    /// The maximum capacity of one instance: its declared maximum or its CPU limit; null if only its host limits it.
+    /// </summary>
     public decimal? Most { get; init; }
 
     /// <summary>The utilization at which an instance counts as full, above 0 and up to 1.</summary>
     public decimal MaxUtilisation { get; init; } = 1;
 
-    /// <summary>The lines that state the figures.</summary>
+    /// <summary>The locations that specify the load and capacity.</summary>
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
-    /// <summary>The load of so many instances together before one is lost.</summary>
+    /// <summary>Returns the total load on the given number of instances before any failure.</summary>
     public decimal LoadOf(int instances) => Source == LoadSource.Declared ? Load : Load * instances;
 
-    /// <summary>⌈load ÷ (what one instance takes for sure · greatest utilisation)⌉: instances that carry the load.</summary>
+    /// <summary>Returns the instances that a load requires: ⌈load ÷ (guaranteed capacity × maximum utilization)⌉.</summary>
     public int NeededFor(decimal load) => (int)Math.Min(Math.Ceiling(load / (Assured * MaxUtilisation)), int.MaxValue);
 }
 

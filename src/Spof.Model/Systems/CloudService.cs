@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Spof.Model;
 
 /// <summary>Facts that only a cloud resource has.</summary>
-/// <param name="Type">Its type, as its format spells it.</param>
+/// <param name="Type">The resource type, as its infrastructure-as-code format spells it.</param>
 public sealed record CloudService(string Type)
 {
     /// <summary>
@@ -12,22 +12,24 @@ public sealed record CloudService(string Type)
     /// </summary>
     public bool IsManaged { get; init; }
 
-    /// <summary>True for a program that nobody calls: it takes messages or does jobs.</summary>
+    /// <summary>True for a program that receives no requests, and only consumes messages or runs jobs.</summary>
     [JsonIgnore]
     public bool IsWorker { get; init; }
 
-    /// <summary>True for virtual machines, of which no file says what runs on them.</summary>
+    /// <summary>True for virtual machines whose software is not declared in any scanned file.</summary>
     [JsonIgnore]
     public bool IsMachine { get; init; }
 
-    /// <summary>A host name pattern of this service, used to look up its published availability; null if the catalog has none.</summary>
+    /// <summary>
+    /// A host name pattern of this service, used to look up its published availability; null if the catalog has none.
+    /// </summary>
     public string? HostPattern { get; init; }
 
-    /// <summary>What <c>azure.yaml</c> calls it, by its tag; null without one.</summary>
+    /// <summary>The service name in <c>azure.yaml</c>, taken from the resource's tag; null without such a tag.</summary>
     [JsonIgnore]
     public string? AzdService { get; init; }
 
-    /// <summary>Of a cluster: the groups of its nodes, as far as they are declared.</summary>
+    /// <summary>For a Kubernetes cluster, its declared node pools.</summary>
     [JsonIgnore]
     public ImmutableArray<NodePool> NodePools { get; init; } = [];
 
@@ -35,31 +37,31 @@ public sealed record CloudService(string Type)
     public Remedy? ZoneFix { get; init; }
 }
 
-/// <summary>Nodes of a cluster that are alike.</summary>
-/// <param name="WorkloadId">That of the cluster; a pool with taints has its own.</param>
-/// <param name="Labels">Each as <c>key=value</c>.</param>
-/// <param name="Taints">Those that keep pods away.</param>
+/// <summary>A group of identical nodes in a Kubernetes cluster.</summary>
+/// <param name="WorkloadId">The workload id of the cluster, or of the pool itself if it has taints.</param>
+/// <param name="Labels">The node labels, as <c>key=value</c>.</param>
+/// <param name="Taints">The taints that prevent pods from being scheduled.</param>
 public sealed record NodePool(string WorkloadId, ImmutableArray<string> Labels, ImmutableArray<Taint> Taints);
 
-/// <summary>A taint of a node, or a toleration of a pod; in that, null stands for any.</summary>
+/// <summary>A node taint or a pod toleration. In a toleration, null matches any value.</summary>
 public sealed record Taint(string? Key, string? Value, string? Effect);
 
-/// <summary>A check of one resource that fails, or of which that is not known.</summary>
-/// <param name="Concept">Such as <c>db.multi-az</c>.</param>
-/// <param name="RuleId">The rule that reports it.</param>
-/// <param name="Problem">What is wrong, as the predicate of a sentence about the resource.</param>
-/// <param name="At">The property that decides it, or the resource where that is absent.</param>
+/// <summary>A configuration check that a resource fails, or whose outcome is unknown.</summary>
+/// <param name="Concept">The id of the checked concept, such as <c>db.multi-az</c>.</param>
+/// <param name="RuleId">The id of the rule that reports the check.</param>
+/// <param name="Problem">The problem, phrased as the predicate of a sentence about the resource.</param>
+/// <param name="At">The location of the deciding property, or of the resource if the property is absent.</param>
 public sealed record ConceptCheck(string Concept, string RuleId, string Problem, Evidence At)
 {
-    /// <summary>The rule about workloads of Kubernetes and Compose, which are checked only where the user gives it a level.</summary>
+    /// <summary>The rule for Kubernetes and Compose workloads. It runs only if the user configures its severity.</summary>
     public const string WorkloadRule = "SPOF6010";
 
-    /// <summary>Null where the cure is that of the service for instances or zones.</summary>
+    /// <summary>The recommended fix; null if the service's own fix for instances or zones applies.</summary>
     public string? Fix { get; init; }
 
-    /// <summary>The checks of other scanners for the concept, each as <c>scanner:id</c>, with blanks between them.</summary>
+    /// <summary>The equivalent checks of other scanners, as a space-separated list of <c>scanner:id</c>.</summary>
     public string Peers { get; init; } = "";
 
-    /// <summary>Null where it is known to fail.</summary>
+    /// <summary>The reason why the outcome is unknown; null if the check is known to fail.</summary>
     public string? UnknownReason { get; init; }
 }

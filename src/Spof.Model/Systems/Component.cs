@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
+/// <summary>Specifies the function of a component in the system.</summary>
 public enum ComponentKind
 {
     Workload,
@@ -22,35 +23,36 @@ public enum ComponentKind
     Network,
     Scheduler,
 
-    /// <summary>A path through a proxy: joins the proxy and what answers behind it, and cannot be lost by itself.</summary>
+    /// <summary>A route through a proxy. It connects the proxy to its backends and cannot fail on its own.</summary>
     Route,
 }
 
 /// <summary>How the replicas of a store relate to each other.</summary>
 public enum ReplicationStyle
 {
-    /// <summary>Not a store, or instances that hold no state of their own.</summary>
+    /// <summary>The component is not a store, or its instances are stateless.</summary>
     None,
 
     /// <summary>Several instances of a store without evidence that they replicate.</summary>
     Unknown,
 
-    /// <summary>One primary takes writes, the others follow.</summary>
+    /// <summary>One primary accepts writes, and the other instances replicate from it.</summary>
     PrimaryReplica,
 
-    /// <summary>A majority must be up.</summary>
+    /// <summary>A majority of the instances must be up.</summary>
     Quorum,
 
-    /// <summary>Every copy takes writes.</summary>
+    /// <summary>Every instance accepts writes.</summary>
     MultiPrimary,
 
-    /// <summary>Each instance holds a part; losing one loses its part.</summary>
+    /// <summary>Each instance holds one shard, which is unavailable when that instance fails.</summary>
     Sharded,
 
     /// <summary>The instances do not replicate. Each is a separate store with its own data.</summary>
     Independent,
 }
 
+/// <summary>Specifies how a standby replaces a failed primary.</summary>
 public enum FailoverKind
 {
     Unknown,
@@ -60,8 +62,9 @@ public enum FailoverKind
     ActiveActive,
 }
 
-/// <param name="Kind">How a standby takes over.</param>
-/// <param name="Seconds">Time it takes, when known.</param>
+/// <summary>Describes the failover of a component.</summary>
+/// <param name="Kind">The kind of failover.</param>
+/// <param name="Seconds">The duration of a failover, in seconds; null if it is unknown.</param>
 public sealed record Failover(FailoverKind Kind, double? Seconds = null)
 {
     public static Failover Unknown { get; } = new(FailoverKind.Unknown);
@@ -74,31 +77,36 @@ public sealed record Failover(FailoverKind Kind, double? Seconds = null)
 /// <summary>A part of the system that can fail and that others depend on.</summary>
 public sealed record Component
 {
+    /// <summary>The logical id, which is unique in a deployment target.</summary>
     public required string Id { get; init; }
 
+    /// <summary>The other ids of the component, such as those of its Kubernetes Services.</summary>
     public ImmutableArray<string> Aliases { get; init; } = [];
 
+    /// <summary>The name in reports.</summary>
     public required string Name { get; init; }
 
     public required ComponentKind Kind { get; init; }
 
-    /// <summary>For an external host, the kind of store that its clients expect, which determines the fix; null for any other service.</summary>
+    /// <summary>
+    /// For an external host, the kind of store that its clients expect, which determines the fix; otherwise null.
+    /// </summary>
     public ComponentKind? StoreBehind { get; init; }
 
     /// <summary>True for an external host in one of the user's own domains. Such a host is not a third party.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsInOwnDomain { get; init; }
 
-    /// <summary>Technology in words, such as "PostgreSQL" or "nginx"; null when not known.</summary>
+    /// <summary>The technology name, such as "PostgreSQL" or "nginx"; null if it is unknown.</summary>
     public string? Technology { get; init; }
 
-    /// <summary>Number of instances that run.</summary>
+    /// <summary>The number of running instances.</summary>
     public required Count Instances { get; init; }
 
-    /// <summary>Number of instances that must be up (k of n): 1 for a stateless component, ⌊n/2⌋+1 for a quorum.</summary>
+    /// <summary>The number of instances that must be up (k of n): 1 for a stateless component, ⌊n/2⌋+1 for a quorum.</summary>
     public required Count Required { get; init; }
 
-    /// <summary>Number of instances that must be up to write, where that is more: a write waits for synchronous standbys. Null otherwise.</summary>
+    /// <summary>The number of instances that writes require if they wait for synchronous standbys; otherwise null.</summary>
     public Count? RequiredToWrite { get; init; }
 
     public ReplicationStyle Replication { get; init; }
@@ -108,9 +116,12 @@ public sealed record Component
     /// <summary>False for a <see cref="ComponentKind.Route"/>, which is down only when a component on it is down.</summary>
     public bool CanFail { get; init; } = true;
 
+    /// <summary>The distribution of the instances over each kind of failure domain.</summary>
     public ImmutableArray<Placement> Placements { get; init; } = [];
 
-    /// <summary>The resource requests and limits of one instance, summed over its containers; null if none are declared.</summary>
+    /// <summary>
+    /// The resource requests and limits of one instance, summed over its containers; null if none are declared.
+    /// </summary>
     public InstanceResources? Resources { get; init; }
 
     /// <summary>Load and capacity; null if they are not declared.</summary>
@@ -130,32 +141,32 @@ public sealed record Component
     /// <summary>How to add a second instance in the format that declares it; null if the general advice applies.</summary>
     public Remedy? InstanceFix { get; init; }
 
-    /// <summary>What restarts an instance that exits or hangs.</summary>
+    /// <summary>The platform's response to an instance that exits or hangs.</summary>
     public SelfRepair Repair { get; init; }
 
-    /// <summary>What becomes of an instance whose host is lost.</summary>
+    /// <summary>The platform's response to the failure of an instance's host.</summary>
     public Relocation Relocation { get; init; }
 
     /// <summary>Whether its instances have a persistent volume; null if the manifest does not show it.</summary>
     public bool? HasLastingVolume { get; init; }
 
-    /// <summary>Images, configuration and secrets that all its instances take from one place.</summary>
+    /// <summary>The images, configuration and secrets that all instances share.</summary>
     public ImmutableArray<SharedPart> SharedParts { get; init; } = [];
 
-    /// <summary>The objects without which its instances do not start; null if there are none.</summary>
+    /// <summary>The objects that the instances require in order to start; null if there are none.</summary>
     public ImmutableArray<RequiredObject>? RequiredObjects { get; init; }
 
     /// <summary>The availability that the user specifies; null if a default applies.</summary>
     public StatedAvailability? Availability { get; init; }
 
-    /// <summary>How critical the user states it to be; null where nothing is stated.</summary>
+    /// <summary>The tier that the user configures; null if none is configured.</summary>
     public StatedTier? Tier { get; init; }
 
     /// <summary>Cloud-specific facts; null if it is not a cloud resource.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public CloudService? Cloud { get; init; }
 
-    /// <summary>The checks that it does not pass; a result holds them as findings.</summary>
+    /// <summary>The configuration checks that the component does not pass. A stored result contains them as findings.</summary>
     [JsonIgnore]
     public ImmutableArray<ConceptCheck> Checks { get; init; } = [];
 
@@ -167,29 +178,35 @@ public sealed record Component
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ServedBy { get; init; }
 
-    /// <summary>The routes, consumers and jobs that are down when this component is. Each belongs to exactly one component.</summary>
+    /// <summary>
+    /// The routes, consumers and jobs that are down when this component is. Each belongs to exactly one component.
+    /// </summary>
     public ImmutableArray<ProgramRoute> Routes { get; init; } = [];
 
-    /// <summary>What in its code works only while a single instance runs; a code rule warns about each as soon as two do.</summary>
+    /// <summary>The code that works only with a single instance. Each item is reported when several instances run.</summary>
     public ImmutableArray<ScaleOutBlocker> ScaleOutBlockers { get; init; } = [];
 
     /// <summary>In a merged system, the name of the repository that declares it; null for an external host.</summary>
     public string? Repository { get; init; }
 
-    /// <summary>Ids of the projects whose code runs in it.</summary>
+    /// <summary>The ids of the projects whose code runs in the component.</summary>
     public ImmutableArray<string> Projects { get; init; } = [];
 
-    /// <summary>Where it is declared; the line that a person would change first (replicas, then the object).</summary>
+    /// <summary>The declarations, starting with the line to change first: the replica count, then the object.</summary>
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
+    /// <summary>The facts about the component that could not be determined.</summary>
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 }
 
-/// <summary>State, keys or a timer that must leave the process before a second instance can run.</summary>
-/// <param name="Name">What it is, such as "CartStore._carts" or "the Data Protection keys".</param>
-/// <param name="IsTimer">True for periodic work that every instance would repeat; false for data that instances would not share.</param>
+/// <summary>In-process state, keys or a timer that must be moved out of the process before a second instance can run.</summary>
+/// <param name="Name">The display name, such as "CartStore._carts" or "the Data Protection keys".</param>
+/// <param name="IsTimer">
+/// True for periodic work that every instance would repeat; false for data that instances would not share.
+/// </param>
 public sealed record ScaleOutBlocker(string Name, bool IsTimer = false);
 
+/// <summary>Specifies the kind of a failure domain.</summary>
 public enum DomainKind
 {
     Host,
@@ -198,12 +215,12 @@ public enum DomainKind
     Provider,
 }
 
-/// <summary>A failure domain: losing it loses every instance in it.</summary>
-/// <param name="Id"><c>domain:host/…</c>, <c>domain:zone/…</c>, <c>domain:region/…</c>.</param>
-/// <param name="Kind">Its kind.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="ParentId">The domain that encloses it, when known.</param>
-/// <param name="Evidence">Where it is named.</param>
+/// <summary>Represents a failure domain. When it fails, all instances in it fail.</summary>
+/// <param name="Id">The logical id: <c>domain:host/…</c>, <c>domain:zone/…</c> or <c>domain:region/…</c>.</param>
+/// <param name="Kind">The kind of failure domain.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="ParentId">The id of the enclosing domain; null if it is unknown.</param>
+/// <param name="Evidence">The locations that name the domain.</param>
 public sealed record Domain(string Id, DomainKind Kind, string Name, string? ParentId, ImmutableArray<Evidence> Evidence);
 
 /// <summary>How the instances of a component are distributed over the failure domains of one kind.</summary>
@@ -211,20 +228,23 @@ public sealed record Placement
 {
     public required DomainKind Kind { get; init; }
 
-    /// <summary>Named domains with the number of instances in each; empty when no domain is named.</summary>
+    /// <summary>The named domains with the number of instances in each; empty if no domain is named.</summary>
     public ImmutableArray<DomainShare> Shares { get; init; } = [];
 
     /// <summary>
-    /// Instances that one unnamed domain of this kind holds: at least Min (by the pigeonhole principle, certain) and at most Max
-    /// (guaranteed by constraint). Used when <see cref="Shares"/> is empty. Unconstrained instances: 1 to n.
+    /// The number of instances that share one unnamed domain, used when <see cref="Shares"/> is empty. The minimum follows from
+    /// the pigeonhole principle, and the maximum from placement constraints. Without constraints, the range is 1 to n.
     /// </summary>
     public Count Together { get; init; } = Count.Unknown("placement is not constrained");
 
-    /// <summary>True if it describes the workloads behind a name or cluster, which is down when that many of them fail together.</summary>
+    /// <summary>
+    /// True if the placement describes the member workloads of a name or cluster, which is down when that many fail together.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOfMembers { get; init; }
 
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 }
 
+/// <summary>The number of a component's instances in one named failure domain.</summary>
 public sealed record DomainShare(string DomainId, int Instances);

@@ -1,9 +1,14 @@
 namespace Spof.Model;
 
-/// <summary>The values of a graph that decide what stops what: whether a caller needs what it calls, how often a part runs, and how a store fails over.</summary>
+/// <summary>
+/// Lists the values that determine how failures propagate: dependency strengths, replica counts and the failover of stores.
+/// </summary>
 public static class DecidingValues
 {
-    /// <summary>One for each value: null where it is known, else what is missing. What one caller needs counts once, and only where it is open.</summary>
+    /// <summary>
+    /// Returns one item per value: null if it is known, or a description if it is unknown. Dependency strengths count only when
+    /// they are unknown, and at most once per calling program.
+    /// </summary>
     public static IEnumerable<Unknown?> Of(ImmutableArray<Component> components, IEnumerable<Dependency> dependencies)
     {
         var programs = new Lazy<Dictionary<string, string>>(() =>

@@ -1,28 +1,28 @@
 namespace Spof.Model;
 
-/// <summary>A node as users may call it.</summary>
-/// <param name="Id">Logical id.</param>
-/// <param name="Name">Short name.</param>
-/// <param name="Aliases">Other ids of the same node.</param>
+/// <summary>A component or failure domain with the names by which users can refer to it.</summary>
+/// <param name="Id">The logical id.</param>
+/// <param name="Name">The short name.</param>
+/// <param name="Aliases">The other ids of the same node.</param>
 public sealed record NamedNode(string Id, string Name, ImmutableArray<string> Aliases)
 {
     public static NamedNode FromComponent(Component component) => new(component.Id, component.Name, component.Aliases);
 
     public static NamedNode FromDomain(Domain domain) => new(domain.Id, domain.Name, []);
 
-    /// <summary>All components and domains.</summary>
+    /// <summary>Returns all components and failure domains of a target.</summary>
     public static IEnumerable<NamedNode> AllInTarget(DeploymentTarget target) =>
         target.Components.Select(FromComponent).Concat(target.Domains.Select(FromDomain));
 
     internal IEnumerable<string> Ids => Aliases.Prepend(Id);
 }
 
-/// <summary>Finds nodes by what users call them, on the command line and in settings alike.</summary>
+/// <summary>Resolves the node names that users write on the command line and in settings.</summary>
 public static class NodeNames
 {
     /// <summary>
-    /// Ids of the nodes that a person may mean by this text: the one with that id or alias, else all with that name, else all whose
-    /// id or alias ends in it after a slash or colon. More than one means that the text is ambiguous.
+    /// Returns the ids of the nodes that the text refers to. It tries ids and aliases, then names, then id or alias suffixes
+    /// after a slash or colon. More than one result means that the text is ambiguous.
     /// </summary>
     public static ImmutableArray<string> Find(IReadOnlyCollection<NamedNode> nodes, string text)
     {
@@ -40,31 +40,34 @@ public static class NodeNames
         return [.. found.Select(n => n.Id).Distinct().Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>Ids of the nodes whose names are most like the last part of the text, best first; empty when none is near.</summary>
+    /// <summary>Returns the ids of the nodes whose names resemble the last segment of the text, best match first.</summary>
     public static ImmutableArray<string> Near(IEnumerable<NamedNode> nodes, string text, int most = 3)
     {
         var wanted = Tail(text.TrimEnd('*').TrimEnd('/', ':')).ToLowerInvariant();
-        return wanted.Length == 0
-            ? []
-            :
-            [
-                .. nodes
-                    .Select(n =>
-                        (n.Id, Distance: n.Ids.Select(Tail).Append(n.Name).Min(name => Distance(name.ToLowerInvariant(), wanted)))
-                    )
-                    .Where(n => n.Distance <= Math.Max(1, wanted.Length / 4))
-                    .OrderBy(n => n.Distance)
-                    .ThenBy(n => n.Id, StringComparer.Ordinal)
-                    .Select(n => n.Id)
-                    .Distinct()
-                    .Take(most),
-            ];
+        if (wanted.Length == 0)
+        {
+            return [];
+        }
+
+        var maxDistance = Math.Max(1, wanted.Length / 4);
+        var candidates = nodes.Select(n =>
+            (n.Id, Distance: n.Ids.Select(Tail).Append(n.Name).Min(name => Distance(name.ToLowerInvariant(), wanted)))
+        );
+        var ranked = candidates
+            .Where(n => n.Distance <= maxDistance)
+            .OrderBy(n => n.Distance)
+            .ThenBy(n => n.Id, StringComparer.Ordinal);
+        return [.. ranked.Select(n => n.Id).Distinct().Take(most)];
     }
 
-    /// <summary>Such as "; did you mean 'k8s:shop/StatefulSet/orders-db'?"; empty when no node is near.</summary>
+    /// <summary>
+    /// Formats a suggestion, such as "; did you mean 'k8s:shop/StatefulSet/orders-db'?"; empty if there is none.
+    /// </summary>
     public static string DidYouMean(IEnumerable<NamedNode> nodes, string text) => DidYouMean([.. nodes], [text]);
 
-    /// <summary>The same for several texts in one question, such as "; did you mean 'host:api.stripe.com', and 'host:api.adyen.com'?".</summary>
+    /// <summary>
+    /// Formats one suggestion for several texts, such as "; did you mean 'host:api.stripe.com', and 'host:api.adyen.com'?".
+    /// </summary>
     public static string DidYouMean(IReadOnlyCollection<NamedNode> nodes, IEnumerable<string> texts)
     {
         string[] near =
@@ -79,7 +82,7 @@ public static class NodeNames
             ? Math.Min(1, name.Length - wanted.Length)
             : EditDistance.Between(name, wanted);
 
-    /// <summary>The last part of an id.</summary>
+    /// <summary>Returns the part of an id after the last slash or colon.</summary>
     internal static string Tail(string id) => id[(id.LastIndexOfAny(['/', ':']) + 1)..];
 
     private static bool EndsIn(string id, string text) =>

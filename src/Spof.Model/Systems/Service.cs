@@ -20,22 +20,26 @@ public enum ServiceRole
 }
 
 /// <summary>A deployed program or gateway with its routes. Every report presents its result by service.</summary>
-/// <param name="Id">Id of the component that runs the service.</param>
-/// <param name="Name">Name of that component.</param>
+/// <param name="Id">The id of the component that runs the service.</param>
+/// <param name="Name">The name of that component.</param>
 /// <param name="Role">How the service is used.</param>
-/// <param name="Tier">The most critical tier of its entry points, from 0 to 3. A service without an entry point has tier 2.</param>
+/// <param name="Tier">
+/// The most critical tier of its entry points, from 0 to 3. A service without an entry point has tier 2.
+/// </param>
 /// <param name="Routes">Its routes, consumers and jobs; at least one.</param>
 public sealed record Service(string Id, string Name, ServiceRole Role, int Tier, ImmutableArray<ServiceRoute> Routes);
 
 /// <summary>A route, consumer or job of a <see cref="Service"/>.</summary>
 /// <param name="Name">Method and path, the type that does the work, or the name of an entry point.</param>
-/// <param name="Kind">Its kind in the code; null when the code was not read, so that the route stands for any request.</param>
-/// <param name="ComponentIds">The components that represent the route in the graph. The route is down when one of them is down.</param>
+/// <param name="Kind">The kind of entry; null if the code was not read, in which case the route represents any request.</param>
+/// <param name="ComponentIds">
+/// The components that represent the route in the graph. The route is down when one of them is down.
+/// </param>
 /// <param name="Backend">For a route of a gateway, the name of the service that it forwards to; otherwise null.</param>
 public sealed record ServiceRoute(string Name, EntryKind? Kind, ImmutableArray<string> ComponentIds, string? Backend = null);
 
 /// <summary>A route, consumer or job that the code of a program declares.</summary>
-/// <param name="Kind">Its kind.</param>
+/// <param name="Kind">The kind of entry.</param>
 /// <param name="Name">The name of its <see cref="ProgramEntry"/>, such as <c>GET /orders/{id}</c>.</param>
 public sealed record ProgramRoute(EntryKind Kind, string Name)
 {

@@ -33,7 +33,7 @@ internal sealed class ServiceBuilder
         _entryPointsByBackend = entryPoints.ToLookup(e => Owners[e.Id].Backend, StringComparer.Ordinal);
     }
 
-    /// <summary>By entry point id: the service that receives its requests, and the one that handles them.</summary>
+    /// <summary>Maps each entry point id to the service that receives its requests and the service that handles them.</summary>
     public Dictionary<string, (string Owner, string Backend)> Owners { get; } = new(StringComparer.Ordinal);
 
     public ImmutableArray<Service> Build()
@@ -134,7 +134,7 @@ internal sealed class ServiceBuilder
         return required;
     }
 
-    /// <summary>Returns the programs that another program is known to call. A forwarded request is no such call.</summary>
+    /// <summary>Returns the programs that another program is known to call. Forwarded requests do not count as calls.</summary>
     private HashSet<string> FindCalledPrograms()
     {
         var calls =
@@ -210,7 +210,7 @@ internal sealed class ServiceBuilder
         }
     }
 
-    /// <summary>Returns the routes of a service that an entry point stands for.</summary>
+    /// <summary>Returns the routes of a service that an entry point represents.</summary>
     private IEnumerable<ServiceRoute> GetRoutesOf(EntryPoint entryPoint, Component service, ServiceRoute[] declared)
     {
         var backendId = Owners[entryPoint.Id].Backend;

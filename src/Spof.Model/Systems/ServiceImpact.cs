@@ -2,11 +2,15 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>The part of one service that a finding or a change affects. Without routes and jobs, the whole service is affected.</summary>
+/// <summary>
+/// The part of one service that a finding or a change affects. Without routes and jobs, the whole service is affected.
+/// </summary>
 public sealed record ServiceImpact
 {
+    /// <summary>The id of the component that runs the service.</summary>
     public required string ServiceId { get; init; }
 
+    /// <summary>The name of the service.</summary>
     public required string Name { get; init; }
 
     /// <summary>The affected routes, if only a part of the service is affected.</summary>
@@ -23,7 +27,7 @@ public sealed record ServiceImpact
     public bool IsWhole => Routes.IsEmpty && Jobs.IsEmpty;
 
     /// <summary>
-    /// Returns several impacts in words. A few are described one by one, as in "webapp and 3 routes of basket-api". Many are
+    /// Describes several impacts. A few are listed individually, as in "webapp and 3 routes of basket-api". Many are
     /// summarized, as in "routes of webapp, catalog-api and 5 more".
     /// </summary>
     /// <param name="impacts">The impacts, the most important first.</param>
@@ -45,7 +49,9 @@ public sealed record ServiceImpact
         return impacts.Any(impact => !impact.Routes.IsEmpty) ? $"routes of {names}" : $"jobs of {names}";
     }
 
-    /// <summary>Returns the impact in words: "webapp", "3 routes of webapp", "1 job of webapp" or "some routes of edge".</summary>
+    /// <summary>
+    /// Describes the impact, such as "webapp", "3 routes of webapp", "1 job of webapp" or "some routes of edge".
+    /// </summary>
     public string Describe() =>
         this switch
         {

@@ -49,7 +49,9 @@ public sealed class ServiceMap
     public Service? Find(string componentId) =>
         _positions.TryGetValue(GetOwnerId(componentId), out var position) ? Services[position] : null;
 
-    /// <summary>Returns the id of the program or gateway that a route belongs to, or the given id for any other component.</summary>
+    /// <summary>
+    /// Returns the id of the program or gateway that a route belongs to, or the given id for any other component.
+    /// </summary>
     public string GetOwnerId(string componentId) =>
         _components.GetValueOrDefault(componentId) is { } component
             ? component.PartOf ?? component.ServedBy ?? componentId
@@ -58,7 +60,9 @@ public sealed class ServiceMap
     /// <summary>Returns the name that reports use for a component. A route has the name of its service.</summary>
     public string GetName(string componentId) => _components.GetValueOrDefault(GetOwnerId(componentId))?.Name ?? componentId;
 
-    /// <summary>Returns the name that <c>spof.yml</c> gives an entry point, or else the name of the service that handles it.</summary>
+    /// <summary>
+    /// Returns the name that <c>spof.yml</c> gives an entry point, or else the name of the service that handles it.
+    /// </summary>
     public string GetLabel(EntryPoint entryPoint) =>
         entryPoint.IsNamedByUser ? entryPoint.Name : GetName(GetBackendId(entryPoint));
 
@@ -66,7 +70,9 @@ public sealed class ServiceMap
     public string GetBackendId(EntryPoint entryPoint) =>
         _owners.TryGetValue(entryPoint.Id, out var owner) ? owner.Backend : entryPoint.ComponentId;
 
-    /// <summary>Returns the affected services when the given components are down: in their order, with jobs and gateways last.</summary>
+    /// <summary>
+    /// Returns the affected services when the given components are down: in their order, with jobs and gateways last.
+    /// </summary>
     public ImmutableArray<ServiceImpact> GetImpact(IEnumerable<string> componentIds)
     {
         var impacts = componentIds
@@ -107,24 +113,28 @@ public sealed class ServiceMap
     public ImmutableArray<ServiceImpact> GetImpactOfEntryPoints(IEnumerable<string> entryPointIds) =>
         GetImpact(entryPointIds.Where(_entryPoints.ContainsKey).Select(id => _entryPoints[id].ComponentId));
 
-    /// <summary>Returns entry points in words, by service, as <see cref="ServiceImpact.Describe(IReadOnlyList{ServiceImpact}, int)"/> does.</summary>
+    /// <summary>
+    /// Describes the services and routes of the given entry points, such as "webapp and 3 routes of basket-api".
+    /// </summary>
     public string Describe(IEnumerable<string> entryPointIds, int most = 4) =>
         ServiceImpact.Describe(GetImpactOfEntryPoints(entryPointIds), most);
 
-    /// <summary>A frontend counts twice, because users notice its outage first.</summary>
+    /// <summary>
+    /// Returns the weight of a service by tier. A frontend counts twice, because users notice its outage first.
+    /// </summary>
     private static int GetWeight(Service service) =>
         (4 - Math.Clamp(service.Tier, 0, 3)) * (service.Role == ServiceRole.Frontend ? 2 : 1);
 
     private static ServiceImpact CreateImpact(Service service, int[] positions)
     {
         var routes = Array.ConvertAll(positions, position => service.Routes[position]);
-        var isWhole = routes.Length == service.Routes.Length;
+        var partialRoutes = routes.Length == service.Routes.Length ? [] : routes;
         var impact = new ServiceImpact
         {
             ServiceId = service.Id,
             Name = service.Name,
-            Routes = isWhole ? [] : [.. routes.Where(r => r.Kind?.IsBackground() != true).Select(r => r.Name)],
-            Jobs = isWhole ? [] : [.. routes.Where(r => r.Kind?.IsBackground() == true).Select(r => r.Name)],
+            Routes = [.. partialRoutes.Where(r => r.Kind?.IsBackground() != true).Select(r => r.Name)],
+            Jobs = [.. partialRoutes.Where(r => r.Kind?.IsBackground() == true).Select(r => r.Name)],
         };
         return service.Role == ServiceRole.Gateway
             ? impact with

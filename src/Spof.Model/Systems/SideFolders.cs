@@ -1,6 +1,6 @@
 namespace Spof.Model;
 
-/// <summary>What a part of a repository is there for. Each counts only where there is nothing of those before it.</summary>
+/// <summary>The purpose of a folder of a repository. A value is analyzed only if no input has an earlier value.</summary>
 public enum Purpose
 {
     Product,
@@ -10,8 +10,8 @@ public enum Purpose
 }
 
 /// <summary>
-/// Folders that show, build or test something and hold no system. Further down, a folder called <c>test</c> or <c>demo</c> is an environment
-/// more often than not, and one called <c>Samples</c> or <c>Tools</c> what a service is about.
+/// Recognizes folders that hold examples, tools or tests instead of the system. Some names count only near the root: deeper in
+/// the tree, <c>test</c> or <c>demo</c> usually names an environment, and <c>Samples</c> or <c>Tools</c> a service's domain.
 /// </summary>
 public static class SideFolders
 {
@@ -33,12 +33,12 @@ public static class SideFolders
     private static readonly string[] Examples = ["samples", "sample", "examples", "example", "demos", "playground"];
     private static readonly string[] ToolsAtTop = ["tools", "build", "eng", "scripts", "hack", ".github"];
 
-    /// <summary>Why a file is no part of the system, whatever else there is; null when it may be one.</summary>
+    /// <summary>Returns the reason why a file is always excluded from the system, or null if it may belong to it.</summary>
     public static string? ReasonToLeaveOut(string path) => Around(path).Select(f => f.Reason).FirstOrDefault(r => r is not null);
 
     public static Purpose PurposeOf(string path) => Around(path).Select(f => f.Purpose).DefaultIfEmpty().Max();
 
-    /// <summary>The outermost of these folders that the file lies in; empty for a file of the product.</summary>
+    /// <summary>Returns the outermost non-product folder that contains the file, or an empty string for a product file.</summary>
     public static string FolderOf(string path) => Around(path).Select(f => f.Folder).FirstOrDefault("");
 
     private static IEnumerable<(string Folder, Purpose Purpose, string? Reason)> Around(string path)
@@ -55,15 +55,31 @@ public static class SideFolders
 
     private static (Purpose Purpose, string? Reason) OfName(string name, int depth)
     {
-        return Is(Tests)
+        var isTestFolder =
+            Is(Tests)
             || (depth == 0 && Is(TestsAtTop))
-            || Array.Exists(TestEndings, e => name.EndsWith(e, StringComparison.Ordinal))
-                ? (Purpose.Test, "it is in a test folder")
-            : Is(Documentation) ? (Purpose.Example, "it is in a documentation folder")
-            : name == ".devcontainer" ? (Purpose.Tool, "a development container is not a deployment")
-            : Is(Examples) && (depth < 2 || char.IsLower(name[0])) ? (Purpose.Example, null)
-            : depth == 0 && Is(ToolsAtTop) ? (Purpose.Tool, null)
-            : default((Purpose, string?));
+            || Array.Exists(TestEndings, e => name.EndsWith(e, StringComparison.Ordinal));
+        if (isTestFolder)
+        {
+            return (Purpose.Test, "it is in a test folder");
+        }
+
+        if (Is(Documentation))
+        {
+            return (Purpose.Example, "it is in a documentation folder");
+        }
+
+        if (name == ".devcontainer")
+        {
+            return (Purpose.Tool, "a development container is not a deployment");
+        }
+
+        if (Is(Examples) && (depth < 2 || char.IsLower(name[0])))
+        {
+            return (Purpose.Example, null);
+        }
+
+        return depth == 0 && Is(ToolsAtTop) ? (Purpose.Tool, null) : default((Purpose, string?));
 
         bool Is(string[] names) => names.Contains(name, StringComparer.OrdinalIgnoreCase);
     }

@@ -8,7 +8,7 @@ namespace Spof.Model;
 /// component's redundancy.
 /// </param>
 /// <param name="RepairMinutes">Mean time to repair; null when not stated.</param>
-/// <param name="At">Where it is stated.</param>
+/// <param name="At">The location that specifies the figure.</param>
 public sealed record StatedAvailability(
     double Percent,
     bool IsSla,

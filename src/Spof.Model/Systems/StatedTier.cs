@@ -1,6 +1,6 @@
 namespace Spof.Model;
 
-/// <summary>How critical a component is, as the user states it.</summary>
-/// <param name="Tier">0 critical … 3, as for entry points.</param>
-/// <param name="At">Where it is stated.</param>
+/// <summary>The criticality of a component, as the user specifies it.</summary>
+/// <param name="Tier">The tier, from 0 (most critical) to 3, as for entry points.</param>
+/// <param name="At">The location that specifies the tier.</param>
 public sealed record StatedTier(int Tier, SourcePosition At);

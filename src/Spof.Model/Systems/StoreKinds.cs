@@ -2,7 +2,10 @@ namespace Spof.Model;
 
 public static class StoreKinds
 {
-    /// <summary>True for kinds that hold state: never an entry point, and copies need evidence of replication to count.</summary>
+    /// <summary>
+    /// Returns true for kinds that hold state. A store is never an entry point, and its instances count as redundant only if
+    /// there is evidence of replication.
+    /// </summary>
     public static bool IsStore(this ComponentKind kind) =>
         kind
             is ComponentKind.Database
@@ -13,7 +16,7 @@ public static class StoreKinds
                 or ComponentKind.Coordination
                 or ComponentKind.SecretStore;
 
-    /// <summary>True for a store whose data ends with its instance. What a cache holds can be read again.</summary>
+    /// <summary>Returns true for a store without a persistent volume. Caches are excluded: their data can be reloaded.</summary>
     public static bool LosesItsData(this Component component) =>
         component is { HasLastingVolume: false, Kind: not ComponentKind.Cache } && component.Kind.IsStore();
 }

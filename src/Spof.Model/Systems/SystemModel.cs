@@ -2,35 +2,35 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Model;
 
-/// <summary>The system as it was read and linked: what the analysis works on.</summary>
+/// <summary>Represents the parsed and linked system, which is the input of the analysis.</summary>
 public sealed record SystemModel
 {
     public required string Name { get; init; }
 
-    /// <summary>The environment that chose overlays, such as "Production".</summary>
+    /// <summary>The environment that selected the overlays, such as "Production".</summary>
     public required string Environment { get; init; }
 
     public ImmutableArray<DeploymentTarget> Targets { get; init; } = [];
 
-    /// <summary>Those whose findings count for the gate.</summary>
+    /// <summary>The targets whose findings count for the quality gate.</summary>
     [JsonIgnore]
     public IEnumerable<DeploymentTarget> JudgedTargets => Targets.Where(t => t.Role == TargetRole.Judged);
 
-    /// <summary>Other values and overlays of what is judged.</summary>
+    /// <summary>The alternative values files and overlays of the analyzed targets.</summary>
     public ImmutableArray<Variant> Variants { get; init; } = [];
 
-    /// <summary>What a merged system is made of, in the order of the names; empty after the scan of one repository.</summary>
+    /// <summary>The repositories of a merged system, ordered by name; empty for a scan of one repository.</summary>
     public ImmutableArray<SourceRepository> Repositories { get; init; } = [];
 
     public ImmutableArray<InputFile> Inputs { get; init; } = [];
 
-    /// <summary>Inputs that are no C# project.</summary>
+    /// <summary>The inputs other than C# projects.</summary>
     [JsonIgnore]
     public IEnumerable<InputFile> Manifests => Inputs.Where(i => i.Format != "C# project");
 
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
-    /// <summary>Statements of the user that do not apply.</summary>
+    /// <summary>Notes about user-specified settings that have no effect.</summary>
     public ImmutableArray<Remark> Remarks { get; init; } = [];
 
     /// <inheritdoc cref="ManifestModel.Suppressions"/>
@@ -41,8 +41,8 @@ public sealed record SystemModel
     public ImmutableArray<CodeProject> Projects { get; init; } = [];
 
     /// <summary>
-    /// Finds something that a merged system requires and that a repository that was not read may provide: an unresolved address, a host
-    /// that is not a third party, or the deployment of a program.
+    /// Finds a dependency of a merged system that an unread repository may provide: an unresolved address, a host that is not a
+    /// third party, or the deployment of a program.
     /// </summary>
     /// <returns>Its name. Null if all repositories were read, or if they provide everything.</returns>
     public string? FindNeedOfUnreadRepository()
@@ -64,12 +64,12 @@ public sealed record SystemModel
 
     public ImmutableArray<CodeFinding> CodeFindings { get; init; } = [];
 
-    /// <summary>True when a judged target says how the system runs in production.</summary>
+    /// <summary>True if an analyzed target describes how the system runs in production.</summary>
     [JsonIgnore]
     public bool IsProductionRead =>
         Targets.Any(t => t is { Role: TargetRole.Judged, Kind: not TargetKind.Code, StandsInFor: null, IsUnpublished: false });
 
-    /// <summary>Sum over the judged targets, or over all where none is judged, with what was not read.</summary>
+    /// <summary>The total coverage of the analyzed targets (all targets if none is analyzed), including unread inputs.</summary>
     public Coverage Coverage
     {
         get
@@ -86,25 +86,28 @@ public sealed record SystemModel
 /// <summary>Another deployment variant of the analyzed workloads.</summary>
 /// <param name="Id">The value that selects it with --target.</param>
 /// <param name="Name">Its environment, or its folder.</param>
-/// <param name="Differences">The workloads whose replica count differs from the analyzed target, those with one instance first.</param>
+/// <param name="Differences">
+/// The workloads whose replica count differs from the analyzed target, those with one instance first.
+/// </param>
 public sealed record Variant(string Id, string Name, ImmutableArray<VariantDifference> Differences);
 
+/// <summary>Represents a workload whose replica count differs between a variant and the analyzed target.</summary>
 /// <param name="Workload">The name of the workload in the analyzed target.</param>
 /// <param name="Instances">The replica count in the variant.</param>
 /// <param name="Judged">The replica count in the analyzed target.</param>
 public sealed record VariantDifference(string Workload, Count Instances, Count Judged);
 
-/// <summary>What a deployment target is for.</summary>
+/// <summary>Specifies whether a deployment target counts for the quality gate.</summary>
 public enum TargetRole
 {
-    /// <summary>Its findings count for the gate.</summary>
+    /// <summary>The target's findings count for the quality gate.</summary>
     Judged,
 
-    /// <summary>Analysed and shown apart.</summary>
+    /// <summary>The target is for development. It is analyzed but reported separately.</summary>
     Development,
 }
 
-/// <summary>One graph: the components that are deployed together, and how they need each other.</summary>
+/// <summary>Represents the dependency graph of components that are deployed together.</summary>
 public sealed record DeploymentTarget
 {
     public required string Id { get; init; }
@@ -116,24 +119,27 @@ public sealed record DeploymentTarget
     /// <inheritdoc cref="TargetDeclaration.Platform"/>
     public TargetKind? Platform { get; init; }
 
-    /// <summary>The kind of what runs it.</summary>
+    /// <summary>The platform that runs the target: <see cref="Platform"/> if it is set, otherwise <see cref="Kind"/>.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public TargetKind RunsAs => Platform ?? Kind;
 
     public TargetRole Role { get; init; }
 
-    /// <summary>Name of the values or overlay that it is rendered with, such as "prod"; null for the default.</summary>
+    /// <summary>The values file or overlay that the target is rendered with, such as "prod"; null for the default.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Variant { get; init; }
 
     /// <summary>
-    /// For a developer's form of a system that is judged because that of production is not read: the format of the latter, such as "Helm". It shows
-    /// what needs what, and not how many of each run.
+    /// The format of the unreadable production deployment, such as "Helm", if this development target is analyzed in its place;
+    /// otherwise null. Such a target shows the dependencies but not the production replica counts.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? StandsInFor { get; init; }
 
-    /// <summary>True for an app host of which nothing shows that it is ever published: it starts a developer's machine, and shows what needs what.</summary>
+    /// <summary>
+    /// True for an AppHost with no evidence that it is ever published. It runs on a developer's machine and shows only the
+    /// dependencies.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsUnpublished { get; init; }
 
@@ -145,32 +151,32 @@ public sealed record DeploymentTarget
 
     public ImmutableArray<EntryPoint> EntryPoints { get; init; } = [];
 
-    /// <summary>The programs with the settings of each workload that runs them. Empty in a result that was read from a file.</summary>
+    /// <summary>The programs, with the settings of each workload that runs them. Empty in a result read from a file.</summary>
     [JsonIgnore]
     public ImmutableArray<CodeProject> Programs { get; init; } = [];
 
-    /// <summary>Hosts that the code or a manifest names and that no component answers to, with the nearest candidates.</summary>
+    /// <summary>The hosts in code or manifests that match no component, with the closest candidates.</summary>
     public ImmutableArray<UnlinkedEndpoint> Unlinked { get; init; } = [];
 
-    /// <summary>What the manifests of the target leave open and no single component carries, such as a Service that selects nothing.</summary>
+    /// <summary>The unknown values that belong to no single component, such as a Service that selects no pods.</summary>
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
 
     /// <summary>
-    /// Ids of the services and stores that run and that no entry point depends on, however softly: what leads to them was not understood,
-    /// so nothing is said about them. Each one counts as an unknown value.
+    /// The IDs of running services and stores that no entry point depends on, not even softly. Their callers were not
+    /// recognized, so they get no findings. Each counts as an unknown value.
     /// </summary>
     public ImmutableArray<string> Unreached { get; init; } = [];
 
-    /// <summary>How many endpoints and deciding values were met, and how many of them are known.</summary>
+    /// <summary>The number of endpoints and result-affecting values that were found, and how many of them are known.</summary>
     public Coverage Coverage { get; init; } = new(0, 0, 0, 0);
 }
 
-/// <summary>One component needs others.</summary>
+/// <summary>Represents a dependency of one component on one or more others.</summary>
 public sealed record Dependency
 {
     public required string From { get; init; }
 
-    /// <summary>The targets; <see cref="Needed"/> of them are enough.</summary>
+    /// <summary>The IDs of the called components. <see cref="Needed"/> of them must be available.</summary>
     public required ImmutableArray<string> Targets { get; init; }
 
     public int Needed { get; init; } = 1;
@@ -181,7 +187,7 @@ public sealed record Dependency
 
     public Phase Phase { get; init; } = Phase.Request;
 
-    /// <summary>While the needs of routes are not told apart yet: ids of the code dependencies that show it.</summary>
+    /// <summary>During linking, before the split by route: the IDs of the code dependencies that this one comes from.</summary>
     [JsonIgnore]
     public ImmutableArray<string> Code { get; init; } = [];
 
@@ -196,35 +202,41 @@ public sealed record Dependency
     [JsonIgnore]
     public ImmutableDictionary<string, string?>? ForwardedRoutes { get; init; }
 
-    /// <summary>True while the needs of a gateway are not told apart yet, for what it needs only where it answers itself.</summary>
+    /// <summary>
+    /// During linking: true if a gateway has this dependency only for its own endpoints, not for proxied routes.
+    /// </summary>
     [JsonIgnore]
     public bool IsOfOwnEndpoints { get; init; }
 
-    /// <summary>True where the user says its strength, which settles what the code leaves open. For linking alone.</summary>
+    /// <summary>
+    /// During linking: true if the user specifies the strength, which resolves an unknown strength in the code.
+    /// </summary>
     [JsonIgnore]
     public bool IsStated { get; init; }
 
     /// <summary>
-    /// Where the address points when the store has roles: a reader address of a primary/replica store is served by any copy,
-    /// a writer address only by the primary. <see cref="Access.Both"/> means the address reaches whatever the store offers.
+    /// The role that the address points to in a primary/replica store. Any instance serves a reader address; only the primary
+    /// serves a writer address. <see cref="Access.Both"/> means that the address reaches every role.
     /// </summary>
     public Access Reaches { get; init; } = Access.Both;
 
     public Resilience? Client { get; init; }
 
-    /// <summary>In a fragment, for a call that may go to another repository: the path of its address; null if it has none.</summary>
+    /// <summary>
+    /// In a fragment, for a call that may go to another repository: the path of its address; null if it has none.
+    /// </summary>
     public string? BasePath { get; init; }
 
     /// <summary>In a fragment, the called route, such as <c>GET /orders/{id}</c>; null if the code does not show it.</summary>
     public string? Route { get; init; }
 
-    /// <summary>How to start without it, if that is not a change in the caller's code; otherwise null.</summary>
+    /// <summary>The fix that lets the caller start without the dependency; null if that takes a change in its code.</summary>
     public Remedy? StartFix { get; init; }
 
     /// <summary>The setting that causes or worsens the dependency; null if there is none.</summary>
     public Weakness? Weakness { get; init; }
 
-    /// <summary>The chain code → config → manifest, in this order.</summary>
+    /// <summary>The evidence for the dependency, in the order code, configuration, manifest.</summary>
     public ImmutableArray<Evidence> Evidence { get; init; } = [];
 
     public ImmutableArray<Unknown> Unknowns { get; init; } = [];
@@ -246,13 +258,15 @@ public enum EntryPointKind
 /// <summary>A route, consumer or job that must stay available.</summary>
 public sealed record EntryPoint
 {
-    /// <summary>Logical id: of the exposing object, with <c>#path</c> where it has several routes.</summary>
+    /// <summary>The logical ID of the exposing object, followed by <c>#path</c> if the object has several routes.</summary>
     public required string Id { get; init; }
 
-    /// <summary>A short name. The entry points for the groups of routes of one program share it; see <see cref="Routes"/>.</summary>
+    /// <summary>
+    /// A short name. The entry points for the groups of routes of one program share it; see <see cref="Routes"/>.
+    /// </summary>
     public required string Name { get; init; }
 
-    /// <summary>True when <c>spof.yml</c> gives the name.</summary>
+    /// <summary>True if <c>spof.yml</c> specifies the name.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsNamedByUser { get; init; }
 
@@ -262,7 +276,7 @@ public sealed record EntryPoint
     [JsonIgnore]
     public bool IsBackground => Kind is EntryPointKind.Consumer or EntryPointKind.ScheduledJob;
 
-    /// <summary>The component that answers: a workload or a route.</summary>
+    /// <summary>The ID of the workload or route that serves the entry point.</summary>
     public required string ComponentId { get; init; }
 
     /// <summary>
@@ -271,7 +285,7 @@ public sealed record EntryPoint
     /// </summary>
     public ImmutableArray<string> Routes { get; init; } = [];
 
-    /// <summary>0 critical … 3.</summary>
+    /// <summary>The criticality, from 0 (most critical) to 3.</summary>
     public int Tier { get; init; } = 1;
 
     /// <summary>
@@ -297,7 +311,7 @@ public sealed record EntryPoint
     /// <summary>Returns the name with the first route, for tables in which entry points with the same name must differ.</summary>
     public string Describe() => Routes.IsEmpty ? Name : $"{Name} ({Phrases.List(Routes, 1)})";
 
-    /// <summary>The target that holds for a mode; null where none is declared.</summary>
+    /// <summary>Returns the SLO for a mode, in percent, or null if none is declared.</summary>
     public double? TargetOf(Mode mode) =>
         mode switch
         {
@@ -310,7 +324,9 @@ public sealed record EntryPoint
 /// <summary>The share of endpoints and values that are known.</summary>
 /// <param name="EndpointsResolved">Endpoints that resolve to a component or to a known external host.</param>
 /// <param name="Endpoints">All endpoints, including possible remote calls that could not be resolved.</param>
-/// <param name="ValuesKnown">The values that affect the result (instances, replication, placement, addresses) and are known.</param>
+/// <param name="ValuesKnown">
+/// The values that affect the result (instances, replication, placement, addresses) and are known.
+/// </param>
 /// <param name="Values">All values that affect the result.</param>
 /// <param name="InputsNotRead">
 /// Deployment files and other inputs that were not read completely. Each counts as one unknown. They belong to the system, so
@@ -328,7 +344,7 @@ public sealed record Coverage(
     public double? Share =>
         Endpoints + Values + InputsNotRead is var all and > 0 ? (double)(EndpointsResolved + ValuesKnown) / all : null;
 
-    /// <summary>How much of what was met is not known.</summary>
+    /// <summary>The number of unresolved endpoints, unknown values and unread inputs.</summary>
     [JsonIgnore]
     public int Missing => Endpoints - EndpointsResolved + Values - ValuesKnown + InputsNotRead;
 

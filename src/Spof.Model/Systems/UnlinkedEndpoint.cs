@@ -17,19 +17,27 @@ public sealed record UnlinkedEndpoint(
     ImmutableArray<Evidence> Evidence
 )
 {
-    /// <summary>The kind of component that the caller expects, <see cref="ComponentKind.Workload"/> for a service; null when unknown.</summary>
+    /// <summary>
+    /// The kind of component that the caller expects, <see cref="ComponentKind.Workload"/> for a service; null when unknown.
+    /// </summary>
     public ComponentKind? Kind { get; init; }
 
-    /// <summary>The protocol of the client, as in <see cref="CodeDependency.Technology"/>; null when no client is known.</summary>
+    /// <summary>
+    /// The protocol of the client, as in <see cref="CodeDependency.Technology"/>; null when no client is known.
+    /// </summary>
     public string? Technology { get; init; }
 
     /// <summary>The configuration key from which the client reads the address; null when there is none.</summary>
     public string? Key { get; init; }
 
-    /// <summary>The groups of routes that use the address; null when the code does not show them, so that any route may.</summary>
+    /// <summary>
+    /// The groups of routes that use the address; null when the code does not show them, so that any route may.
+    /// </summary>
     public ImmutableArray<EndpointUse>? UsedBy { get; init; }
 
-    /// <summary>True when no request fails without it: telemetry, calls with a fallback, and calls that only run at startup.</summary>
+    /// <summary>
+    /// True when no request fails without it: telemetry, calls with a fallback, and calls that only run at startup.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsSoft { get; init; }
 

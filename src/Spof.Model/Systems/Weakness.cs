@@ -1,33 +1,35 @@
 namespace Spof.Model;
 
-/// <summary>What makes a dependency worse than the redundancy behind it.</summary>
+/// <summary>Specifies why a dependency is less available than the redundancy of its target would allow.</summary>
 public enum WeaknessKind
 {
-    /// <summary>A proxy goes on sending requests to a backend that is gone.</summary>
+    /// <summary>A proxy keeps sending requests to a backend that is down.</summary>
     NoFailover,
 
-    /// <summary>A proxy turns away from a backend that refuses, but not from one that hangs or answers with errors.</summary>
+    /// <summary>A proxy fails over when a backend refuses connections, but not when it hangs or returns errors.</summary>
     PartialFailover,
 
-    /// <summary>A queue or topic has fewer copies than the loss of one node of its broker asks for.</summary>
+    /// <summary>A queue or topic has too few replicas to survive the failure of one broker node.</summary>
     TooFewCopies,
 
-    /// <summary>A liveness probe asks it, so that its loss restarts every instance.</summary>
+    /// <summary>A liveness probe checks the dependency, so its failure restarts every instance of the caller.</summary>
     Liveness,
 
-    /// <summary>A readiness probe asks it, so that its loss takes every instance out of rotation; no route needs it.</summary>
+    /// <summary>
+    /// A readiness probe checks a dependency that no route requires, so its failure makes every instance unready.
+    /// </summary>
     ReadinessOfOptional,
 
-    /// <summary>The same, where some routes need it and others do not.</summary>
+    /// <summary>A readiness probe checks a dependency that only some routes require.</summary>
     ReadinessOfSome,
 }
 
-/// <summary>A change of a setting.</summary>
-/// <param name="Change">What to do, in one sentence.</param>
+/// <summary>Represents a recommended change of a setting.</summary>
+/// <param name="Change">The action to take, in one sentence.</param>
 /// <param name="Caution">A caveat; null if there is none.</param>
 public sealed record Remedy(string Change, string? Caution = null)
 {
-    /// <summary>Both, as a person reads them.</summary>
+    /// <summary>Returns the change, followed by the caveat if there is one.</summary>
     public override string ToString() => Caution is null ? Change : $"{Change} {Caution}";
 
     /// <summary>Returns the action of a fix, which is its first sentence.</summary>
@@ -47,10 +49,12 @@ public sealed record Remedy(string Change, string? Caution = null)
     }
 }
 
-/// <summary>A setting that makes a failure worse than necessary. The fix is to change the setting, not to add an instance.</summary>
-/// <param name="Kind">What it is.</param>
-/// <param name="Reason">What happens, in one sentence that stands alone.</param>
-/// <param name="Fix">What to do.</param>
+/// <summary>
+/// A setting that makes a failure worse than necessary. The fix is to change the setting, not to add an instance.
+/// </summary>
+/// <param name="Kind">The kind of weakness.</param>
+/// <param name="Reason">The effect of the setting, as one self-contained sentence.</param>
+/// <param name="Fix">The change that removes the weakness.</param>
 public sealed record Weakness(WeaknessKind Kind, string Reason, Remedy Fix)
 {
     /// <summary>True if, without the setting, the failure of one instance would have no effect.</summary>

@@ -4,17 +4,18 @@ using Spof.Model.Json;
 
 namespace Spof.Reporting;
 
-/// <summary>What a change does, for a terminal and for programs.</summary>
+/// <summary>Reports the differences from a baseline as terminal text or as JSON.</summary>
 public static partial class ChangeReport
 {
     private const int LabelWidth = 10;
 
     private static readonly JsonSerializerOptions Options = JsonReports.Options(ChangeTypes.Default);
 
-    /// <param name="output">Takes the text.</param>
-    /// <param name="assessment">One that was compared.</param>
-    /// <param name="screen">How it is shown.</param>
-    /// <param name="detail">From detailed on, notes are listed too; quiet says nothing unless something is worse.</param>
+    /// <summary>Writes the differences as terminal text.</summary>
+    /// <param name="output">The writer to write to.</param>
+    /// <param name="assessment">An assessment that was compared with a baseline.</param>
+    /// <param name="screen">The width and color support of the terminal.</param>
+    /// <param name="detail">The verbosity. Detailed and above also list notes; quiet writes only if something got worse.</param>
     public static void WriteText(TextWriter output, Assessment assessment, Screen screen, TextDetail detail)
     {
         var changes = assessment.Changes!;
@@ -33,10 +34,15 @@ public static partial class ChangeReport
         {
             var head =
                 $"{Words.Describe(change.Kind), -LabelWidth}{SafeText.MakeSafe(change.NodeName)}  {SarifText.LevelOf(change.Now?.Level ?? change.Level)} {change.RuleId}";
+            var coloredHead = change.Kind switch
+            {
+                <= ChangeKind.Worse => screen.Red(head),
+                ChangeKind.Gone => screen.Green(head),
+                _ => head,
+            };
+            var location = screen.Faint(SafeText.MakeSafe($"{change.Now?.Place?.At}"));
             output.WriteLine();
-            output.WriteLine(
-                $"{(change.Kind <= ChangeKind.Worse ? screen.Red(head) : change.Kind == ChangeKind.Gone ? screen.Green(head) : head)}  {screen.Faint(SafeText.MakeSafe($"{change.Now?.Place?.At}"))}".TrimEnd()
-            );
+            output.WriteLine($"{coloredHead}  {location}".TrimEnd());
             output.WriteFilled(new string(' ', LabelWidth), DescribeWithFix(change, changes), screen.Width);
         }
 
@@ -49,7 +55,9 @@ public static partial class ChangeReport
         Array.ForEach(rest, line => output.WriteFilled("", line, screen.Width));
     }
 
-    /// <summary>Adds the fix to a new or worse finding. Its message usually has the action already, which is not repeated.</summary>
+    /// <summary>
+    /// Adds the fix to a new or worse finding. Its message usually has the action already, which is not repeated.
+    /// </summary>
     private static string DescribeWithFix(FindingChange change, SystemChanges changes)
     {
         var sentence = ChangeText.Sentence(change, changes);
@@ -63,7 +71,7 @@ public static partial class ChangeReport
         return isRepeated ? sentence + fix[action.Length..] : $"{sentence} {fix}";
     }
 
-    /// <summary>The members are told in <c>docs/pull-requests.md</c>.</summary>
+    /// <summary>Returns the differences as JSON. The schema is documented in <c>docs/pull-requests.md</c>.</summary>
     public static string Json(Assessment assessment)
     {
         var changes = assessment.Changes!;

@@ -1,11 +1,11 @@
 namespace Spof.Reporting;
 
-/// <summary>What a change does, in the words that the terminal and the comment share.</summary>
+/// <summary>Describes the differences from a baseline for both the terminal report and the pull request comment.</summary>
 internal static class ChangeText
 {
     private const int MostHidden = 10;
 
-    /// <summary>Such as "1 new, 1 resolved, 8 in total", of errors and warnings.</summary>
+    /// <summary>Formats the counts of errors and warnings, such as "1 new, 1 resolved, 8 in total".</summary>
     public static string Counts(Assessment assessment, SystemChanges changes) =>
         string.Join(
             ", ",
@@ -38,14 +38,14 @@ internal static class ChangeText
             _ => change.Now.Message,
         };
 
-    /// <summary>Entry points with the same figures share a line.</summary>
+    /// <summary>Returns the downtime before and after the change. Entry points with the same figures share a row.</summary>
     public static IEnumerable<(string EntryPoints, string Before, string Now)> Downtimes(SystemChanges changes) =>
         changes.Downtimes.GroupBy(
             d => (Before: Downtime.InYear(d.Before, d.IsStated), Now: Downtime.InYear(d.Now, d.IsStated)),
             (figures, same) => (Phrases.List(same.Select(d => d.EntryPoint).Distinct(), 4), figures.Before, figures.Now)
         );
 
-    /// <summary>What a reviewer must know before all else.</summary>
+    /// <summary>Returns the warnings that are shown to a reviewer before the findings.</summary>
     public static IEnumerable<string> Warnings(Assessment assessment)
     {
         var known = Words.Known(assessment.System.Coverage.Share);
@@ -89,37 +89,37 @@ internal static class ChangeText
         }
     }
 
-    /// <summary>What else there is to tell, a sentence each.</summary>
+    /// <summary>Returns the additional notes that follow the findings, one sentence each.</summary>
     public static IEnumerable<string> Remarks(Assessment assessment)
     {
-        if (
-            assessment.Changes?.Parts.Where(p => p is { Before: null, IsThirdParty: true }).Select(p => p.Name).ToArray()
-            is [_, ..] hosts
-        )
+        var newThirdParties = assessment
+            .Changes?.Parts.Where(p => p is { Before: null, IsThirdParty: true })
+            .Select(p => p.Name)
+            .ToArray();
+        if (newThirdParties is [_, ..])
         {
-            yield return $"New third parties: {Phrases.List(hosts)}.";
+            yield return $"New third parties: {Phrases.List(newThirdParties)}.";
         }
 
-        if (assessment.OpenFindings.Where(f => f.Acceptance is not null).Select(f => f.NodeName).ToArray() is [_, ..] expired)
+        var expired = assessment.OpenFindings.Where(f => f.Acceptance is not null).Select(f => f.NodeName).ToArray();
+        if (expired.Length > 0)
         {
             yield return $"Open again, because the acceptance expired: {Phrases.List(expired)}.";
         }
 
-        if (
-            assessment
-                .JudgedFindings.Where(f => f.Acceptance is { EndsSoon: true })
-                .Select(f => $"{f.NodeName} ({f.Acceptance!.Until:O})")
-                .ToArray()
-            is [_, ..] ending
-        )
+        var expiringSoon = assessment
+            .JudgedFindings.Where(f => f.Acceptance is { EndsSoon: true })
+            .Select(f => $"{f.NodeName} ({f.Acceptance!.Until:O})")
+            .ToArray();
+        if (expiringSoon.Length > 0)
         {
-            yield return $"Accepted risks that expire soon: {Phrases.List(ending)}.";
+            yield return $"Accepted risks that expire soon: {Phrases.List(expiringSoon)}.";
         }
 
-        if (
-            assessment.OpenFindings.FirstOrDefault(f => ChangeRules.Contains(f.RuleId) && f.Level >= FindingLevel.Warning) is
-            { } first
-        )
+        var first = assessment.OpenFindings.FirstOrDefault(f =>
+            ChangeRules.Contains(f.RuleId) && f.Level >= FindingLevel.Warning
+        );
+        if (first is not null)
         {
             yield return $"If the change to '{first.NodeName}' is intended, repeat this scan with '-o spof.json', and run: {Words.HowToAccept(first, assessment.System)}";
         }

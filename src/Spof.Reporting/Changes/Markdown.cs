@@ -2,16 +2,19 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Reporting;
 
-/// <summary>Scanned text in Markdown: it makes no element and no link, and calls nobody's attention.</summary>
+/// <summary>Formats untrusted text as Markdown so that it cannot create elements, links or mentions.</summary>
 internal static partial class Markdown
 {
-    /// <summary>A forge finds mentions, issues and addresses in the rendered text, so that a backslash does not help against them; a word joiner does.</summary>
+    /// <summary>
+    /// Escapes text. Git hosts detect mentions, issue references and URLs in the rendered text, where a backslash has no effect,
+    /// so these are broken up with a word joiner.
+    /// </summary>
     public static string Escape(string text) =>
         Live().Replace(Markup().Replace(SafeText.MakeSafe(text, 1000), @"\$0"), "$0&#8288;");
 
     public static string Code(string text) => $"`{SafeText.MakeSafe(text, 300).Replace('`', '\'').Replace('|', '¦')}`";
 
-    /// <summary>The cells are Markdown already.</summary>
+    /// <summary>Formats a table. The cells must already be escaped.</summary>
     public static string Table(string[] head, IEnumerable<string[]> rows) =>
         string.Concat(
             rows.Prepend([.. head.Select(_ => "---")]).Prepend(head).Select(cells => $"| {string.Join(" | ", cells)} |\n")

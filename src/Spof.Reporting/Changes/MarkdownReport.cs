@@ -4,7 +4,7 @@ using static Spof.Reporting.Markdown;
 
 namespace Spof.Reporting;
 
-/// <summary>When a pull request gets a comment. A gate that is not passed always gives one.</summary>
+/// <summary>Specifies when a pull request gets a comment. A failed quality gate always produces one.</summary>
 public enum CommentWhen
 {
     Changed,
@@ -12,13 +12,16 @@ public enum CommentWhen
     Always,
 }
 
-/// <summary>The summary of a job and the comment in a pull request: beside a baseline what has changed, else what there is.</summary>
+/// <summary>
+/// Writes the job summary and the pull request comment. They list the changes if there is a baseline, and otherwise all open
+/// errors and warnings.
+/// </summary>
 public sealed class MarkdownReport(Assessment assessment, RunContext run)
 {
-    /// <summary>Characters of a comment; GitHub takes 65,536.</summary>
+    /// <summary>The maximum length of a comment, in characters. GitHub's limit is 65,536.</summary>
     private const int LongestComment = 60_000;
 
-    /// <summary>Characters of a summary, so that it has at most 900 KiB; GitHub takes 1 MiB.</summary>
+    /// <summary>The maximum length of a summary, in characters, which is at most 900 KiB. GitHub's limit is 1 MiB.</summary>
     private const int LongestSummary = 300_000;
 
     private const int MostEdges = 40;
@@ -31,7 +34,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
                 .Select(f => new FindingChange(ChangeKind.New, f, null, [])),
     ];
 
-    /// <summary>Its first line tells it from all others, also from that about another folder. Nothing is written where there is nothing to say.</summary>
+    /// <summary>Writes the comment, if one is due. Its first line is a marker that is unique to the scanned folder.</summary>
     public void WriteComment(TextWriter output, CommentWhen when)
     {
         var isDue =
@@ -48,7 +51,9 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
 
     public void WriteSummary(TextWriter output) => output.Write(Text(LongestSummary));
 
-    /// <param name="most">Characters; rows and details that do not fit are left out, and the text says so.</param>
+    /// <summary>
+    /// Builds the report. Rows and details that exceed the length limit are omitted, and the report notes that.
+    /// </summary>
     private string Text(int most)
     {
         var text = new StringBuilder(
@@ -59,9 +64,11 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
             text.Append($"> **{Escape(warning)}**\n\n");
         }
 
+        var gateIcon = run.ExitCode == 0 ? "✅" : "❌";
+        var gate = run.Gate is null ? "" : $"{gateIcon} Gate: {Escape(run.Gate)} · ";
         var end =
             string.Concat(ChangeText.Remarks(assessment).Select(remark => Escape(remark) + "\n\n"))
-            + $"{(run.Gate is null ? "" : $"{(run.ExitCode == 0 ? "✅" : "❌")} Gate: {Escape(run.Gate)} · ")}coverage {Words.Known(assessment.System.Coverage.Share)} · spof {run.ToolVersion}\n";
+            + $"{gate}coverage {Words.Known(assessment.System.Coverage.Share)} · spof {run.ToolVersion}\n";
         const string Cut = "The rest does not fit here. See the full report.\n\n";
         var isCut = false;
         Append(FindingRows(), most / 2);
@@ -111,23 +118,19 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     }
 
     private IEnumerable<string> FindingRows() =>
-        _rows.Length == 0
-            ? []
-            : Lines(
-                Table(
-                    ["Severity", "Component", "Finding", "Location"],
-                    _rows.Select(change =>
-                        new[]
-                        {
-                            (assessment.Changes is null ? "" : Words.Describe(change.Kind) + " ")
-                                + SarifText.LevelOf(change.Now?.Level ?? change.Level),
-                            $"**{Escape(change.NodeName)}**",
-                            Escape(ChangeText.Sentence(change, assessment.Changes ?? new())),
-                            change.Now is { } finding ? Code($"{run.PlaceOf(finding)}") : "",
-                        }
-                    )
-                )
-            );
+        _rows.Length == 0 ? [] : Lines(Table(["Severity", "Component", "Finding", "Location"], _rows.Select(FormatFindingCells)));
+
+    private string[] FormatFindingCells(FindingChange change)
+    {
+        var changeKind = assessment.Changes is null ? "" : Words.Describe(change.Kind) + " ";
+        return
+        [
+            changeKind + SarifText.LevelOf(change.Now?.Level ?? change.Level),
+            $"**{Escape(change.NodeName)}**",
+            Escape(ChangeText.Sentence(change, assessment.Changes ?? new())),
+            change.Now is { } finding ? Code($"{run.PlaceOf(finding)}") : "",
+        ];
+    }
 
     private IEnumerable<string> DowntimeRows() =>
         assessment.Changes is not { Downtimes.IsEmpty: false } changes
@@ -139,7 +142,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
                 )
             );
 
-    /// <summary>The parts that have changed with their neighbours, where that stays small enough to read.</summary>
+    /// <summary>Formats a graph of the changed components and their neighbors for each target, if it is small enough.</summary>
     private IEnumerable<string> Graphs() =>
         from target in assessment.Changes is null ? [] : assessment.System.JudgedTargets
         let map = new ComponentMap(target)
@@ -159,12 +162,13 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     private string Details(Finding finding) =>
         $"<details><summary>Evidence and fix: <code>{WebUtility.HtmlEncode(SafeText.MakeSafe(finding.NodeName))}</code></summary>\n\n"
         + DescribeServices(finding)
-        + string.Concat(
-            finding
-                .Chain.Take(8)
-                .Select(hop =>
-                    $"- {Code($"{hop.At.FromRoot(run.PathPrefix)}")} {(hop.Text.Length > 0 ? Code(hop.Text) : "")}{(hop.How == Certainty.Inferred ? " (inferred)" : "")}\n"
-                )
-        )
+        + string.Concat(finding.Chain.Take(8).Select(FormatEvidence))
         + $"\n**Fix.** {Escape(finding.Fix)}\n\n**Or accept it.** {Code(Words.HowToAccept(finding, assessment.System))} · [{finding.RuleId}]({RuleBook.HelpLink(finding.RuleId)})\n\n</details>\n\n";
+
+    private string FormatEvidence(Evidence evidence)
+    {
+        var snippet = evidence.Text.Length > 0 ? Code(evidence.Text) : "";
+        var certainty = evidence.How == Certainty.Inferred ? " (inferred)" : "";
+        return $"- {Code($"{evidence.At.FromRoot(run.PathPrefix)}")} {snippet}{certainty}\n";
+    }
 }

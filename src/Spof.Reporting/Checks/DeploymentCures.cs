@@ -1,9 +1,9 @@
 namespace Spof.Reporting;
 
-/// <summary>What helps where a system is deployed in a format that is not read.</summary>
+/// <summary>Provides advice for systems that are deployed in a format that could not be read.</summary>
 internal static class DeploymentCures
 {
-    /// <summary>Commands that turn a format into manifests that are read.</summary>
+    /// <summary>The command that renders each format into readable manifests.</summary>
     private static readonly Dictionary<string, string> Renderers = new(StringComparer.Ordinal)
     {
         ["Helm"] = "helm template",
@@ -20,7 +20,7 @@ internal static class DeploymentCures
         ["OpenShift template"] = "oc process",
     };
 
-    /// <param name="format">Name of the format, as a gap gives it.</param>
+    /// <summary>Returns the advice for a format, which is named as in a gap, such as "Helm".</summary>
     public static string CureForFormat(string format)
     {
         if (Renderers.GetValueOrDefault(format) is not { } command)

@@ -4,7 +4,7 @@ using Spof.Model.Json;
 
 namespace Spof.Reporting;
 
-/// <summary>The checks of a scan for programs. The members are told in <c>docs/commands.md</c>.</summary>
+/// <summary>Formats the checks of <c>spof doctor</c> as JSON. The schema is documented in <c>docs/commands.md</c>.</summary>
 public static partial class DoctorJson
 {
     private static readonly JsonSerializerOptions Options = JsonReports.Options(

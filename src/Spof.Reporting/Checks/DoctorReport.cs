@@ -1,13 +1,14 @@
 namespace Spof.Reporting;
 
-/// <summary>The checks of a scan as a person reads them in a terminal, and as a program does.</summary>
+/// <summary>Formats the checks of <c>spof doctor</c> as terminal text.</summary>
 public static class DoctorReport
 {
     private const int MostDetails = 8;
 
-    /// <param name="output">Where to.</param>
-    /// <param name="checks">What was looked at.</param>
-    /// <param name="isWhole">True to write all details.</param>
+    /// <summary>Writes each check with its details and fix, followed by the suggested <c>spof.yml</c> entries.</summary>
+    /// <param name="output">The writer to write to.</param>
+    /// <param name="checks">The checks to write.</param>
+    /// <param name="isWhole">True to write all details instead of the first few.</param>
     /// <param name="screen">The color support of the terminal.</param>
     public static void Write(TextWriter output, ImmutableArray<SystemCheck> checks, bool isWhole, Screen screen)
     {

@@ -1,6 +1,8 @@
 namespace Spof.Reporting;
 
-/// <summary>Maps a group of routes to its service. Users know only the service, and <c>spof.yml</c> can name only the service.</summary>
+/// <summary>
+/// Maps a group of routes to its service. Users know only the service, and <c>spof.yml</c> can name only the service.
+/// </summary>
 internal sealed class ServiceLookup(DeploymentTarget target)
 {
     private readonly Dictionary<string, Component> _components = target.Components.ToDictionary(
@@ -11,6 +13,8 @@ internal sealed class ServiceLookup(DeploymentTarget target)
     /// <summary>Returns the ID of the service of a group of routes, and any other ID unchanged.</summary>
     public string GetId(string id) => _components.GetValueOrDefault(id)?.PartOf ?? id;
 
-    /// <summary>Returns the name of the component that <see cref="GetId"/> gives, or that ID if the target has no such component.</summary>
+    /// <summary>
+    /// Returns the name of the component that <see cref="GetId"/> gives, or that ID if the target has no such component.
+    /// </summary>
     public string GetName(string id) => _components.GetValueOrDefault(GetId(id))?.Name ?? GetId(id);
 }

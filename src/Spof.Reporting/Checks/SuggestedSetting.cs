@@ -1,14 +1,16 @@
 namespace Spof.Reporting;
 
 /// <summary>
-/// An entry for <c>spof.yml</c> with placeholders in angle brackets. Each entry has a placeholder that is invalid or matches nothing, so
-/// pasting it unchanged never states a fact.
+/// An entry for <c>spof.yml</c> with placeholders in angle brackets. Each entry has a placeholder that is invalid or matches
+/// nothing, so pasting it unchanged never states a fact.
 /// </summary>
 /// <param name="Section">The top-level list that the entry belongs to.</param>
 /// <param name="Entry">The entry as a YAML flow mapping, optionally followed by a comment.</param>
 public sealed record SuggestedSetting(string Section, string Entry)
 {
-    /// <summary>Builds one YAML document from the suggestions of all checks, with each section once; null if there are none.</summary>
+    /// <summary>
+    /// Builds one YAML document from the suggestions of all checks, with each section once; null if there are none.
+    /// </summary>
     public static string? BuildYaml(IEnumerable<SystemCheck> checks)
     {
         string[] sections =
@@ -41,6 +43,6 @@ public sealed record SuggestedSetting(string Section, string Entry)
         return new("nodes", $"{{ match: {Quote(id)}{replicas}{failover} }}");
     }
 
-    /// <summary>IDs come from scanned files. They must stay one string on one line.</summary>
+    /// <summary>Quotes an ID as a single-line YAML string. IDs come from scanned files and are untrusted.</summary>
     private static string Quote(string text) => $"'{SafeText.ForXml(text).Replace("'", "''", StringComparison.Ordinal)}'";
 }

@@ -2,29 +2,29 @@ using System.Text.Json.Serialization;
 
 namespace Spof.Reporting;
 
-/// <summary>How much of something was understood.</summary>
+/// <summary>The result of a <see cref="SystemCheck"/>.</summary>
 public enum CheckState
 {
-    /// <summary>All of it.</summary>
+    /// <summary>All relevant input was understood.</summary>
     Ok,
 
-    /// <summary>Some of it is missing from the answer.</summary>
+    /// <summary>Some input was not understood, so the result is incomplete.</summary>
     Warning,
 
-    /// <summary>So little that there is no answer.</summary>
+    /// <summary>Too little input was understood to produce a result.</summary>
     Error,
 }
 
-/// <summary>One part of a scan: what was found and read, what was not, and what mends it.</summary>
-/// <param name="Name">What is looked at, such as "packages".</param>
-/// <param name="State">How much of it was understood.</param>
-/// <param name="Text">What was found, in one sentence.</param>
+/// <summary>Represents one check of <c>spof doctor</c>: how completely one aspect of the system was read, and the fix.</summary>
+/// <param name="Name">The checked aspect, such as "packages".</param>
+/// <param name="State">The result of the check.</param>
+/// <param name="Text">The result, in one sentence.</param>
 public sealed record SystemCheck(string Name, CheckState State, string Text)
 {
-    /// <summary>Places or names that the sentence is about.</summary>
+    /// <summary>The locations or names that <see cref="Text"/> refers to.</summary>
     public ImmutableArray<string> Details { get; init; } = [];
 
-    /// <summary>A command, or what to write into which file; null where nothing needs mending or nothing of that kind helps.</summary>
+    /// <summary>The command or file edit that fixes the problem; null if none is needed or available.</summary>
     public string? Repair { get; init; }
 
     /// <summary>The entries of <c>spof.yml</c> that supply what is missing.</summary>

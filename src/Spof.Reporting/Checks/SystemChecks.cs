@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>What a scan found, read, skipped and could not link, part by part in the order in which it works.</summary>
+/// <summary>Builds the checks of <c>spof doctor</c>, which list the inputs that a scan read, skipped or could not link.</summary>
 public sealed class SystemChecks
 {
     private readonly SystemModel _system;
@@ -16,8 +16,9 @@ public sealed class SystemChecks
         _judged = [.. system.JudgedTargets];
     }
 
-    /// <param name="system">The system as it was read and linked.</param>
-    /// <param name="commands">The scan that it came from.</param>
+    /// <summary>Returns all checks, in the order of the stages of a scan.</summary>
+    /// <param name="system">The parsed and linked system.</param>
+    /// <param name="commands">The builder of the follow-up commands that the checks suggest.</param>
     public static ImmutableArray<SystemCheck> CheckSystem(SystemModel system, NextCommands commands)
     {
         var checks = new SystemChecks(system, commands);
@@ -55,7 +56,7 @@ public sealed class SystemChecks
         };
     }
 
-    /// <summary>Statements of project files that take a build to evaluate.</summary>
+    /// <summary>Reports project file statements that only MSBuild can evaluate.</summary>
     private IEnumerable<SystemCheck> ProjectStatements()
     {
         var statements = Unread(g => g.Subject == GapSubject.ProjectStatement);
@@ -120,16 +121,18 @@ public sealed class SystemChecks
         }
     }
 
-    private SystemCheck Manifests() =>
-        _system.Manifests.Any()
-            ? new("manifests", CheckState.Ok, Words.Formats(_system))
-            : new(
-                "manifests",
-                CheckState.Error,
-                $"{(_system.Gaps.Any(g => g.Deploys is not null) ? "None could be read" : "None was found")}. Deployed services and replica counts are unknown."
-            );
+    private SystemCheck Manifests()
+    {
+        if (_system.Manifests.Any())
+        {
+            return new("manifests", CheckState.Ok, Words.Formats(_system));
+        }
 
-    /// <summary>What deploys the system, or a part of it, and is not read: each format with its own cure.</summary>
+        var cause = _system.Gaps.Any(g => g.Deploys is not null) ? "None could be read" : "None was found";
+        return new("manifests", CheckState.Error, $"{cause}. Deployed services and replica counts are unknown.");
+    }
+
+    /// <summary>Reports each deployment format that could not be read, with advice for that format.</summary>
     private IEnumerable<SystemCheck> Deployments() =>
         from unread in _system.Gaps.Where(g => g.Deploys is not null)
         group unread by unread.Deploys into format
@@ -143,7 +146,7 @@ public sealed class SystemChecks
             Repair = DeploymentCures.CureForFormat(format.Key!),
         };
 
-    /// <summary>All other inputs, of code and manifests, that the answer lacks.</summary>
+    /// <summary>Reports the remaining code and manifest inputs that are invalid or were skipped.</summary>
     private IEnumerable<SystemCheck> Inputs()
     {
         var broken = _system.Gaps.Where(g => g.IsError).Select(Text).ToImmutableArray();
@@ -267,11 +270,11 @@ public sealed class SystemChecks
         }
     }
 
-    /// <summary>A merged system has no <c>spof.yml</c> of its own, and its IDs differ from those in each repository.</summary>
+    /// <summary>Drops the suggestions for a merged system, which has no <c>spof.yml</c> and uses different IDs.</summary>
     private ImmutableArray<SuggestedSetting> KeepIfConfigurable(IEnumerable<SuggestedSetting> settings) =>
         _system.Repositories.IsEmpty ? [.. settings] : [];
 
-    /// <summary>What the user states and does not apply.</summary>
+    /// <summary>Reports user-specified settings that have no effect.</summary>
     private IEnumerable<SystemCheck> Statements()
     {
         if (!_system.Remarks.IsEmpty)

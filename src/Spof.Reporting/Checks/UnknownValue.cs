@@ -1,7 +1,7 @@
 namespace Spof.Reporting;
 
-/// <summary>A value that affects the result and that the scanned files do not give.</summary>
-/// <param name="Text">What is unknown, why, and where.</param>
+/// <summary>Represents a value that affects the result but is not specified in the scanned files.</summary>
+/// <param name="Text">The description of the value, with the reason why it is unknown and its location.</param>
 /// <param name="Key">The key of <c>spof.yml</c> that supplies it; null if there is none.</param>
 /// <param name="Setting">The entry to paste; null if there is none.</param>
 internal sealed record UnknownValue(string Text, string? Key = null, SuggestedSetting? Setting = null)

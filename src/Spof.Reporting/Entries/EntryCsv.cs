@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>Entries and their needs as comma-separated values, one need a line.</summary>
+/// <summary>Writes the dependencies of program entries as CSV, with one dependency per line.</summary>
 public static class EntryCsv
 {
     public static void Write(TextWriter output, ImmutableArray<EntryRow> rows)

@@ -1,12 +1,17 @@
 namespace Spof.Reporting;
 
-/// <summary>What one entry of a program needs of one dependency.</summary>
-/// <param name="Program">Name of the program.</param>
-/// <param name="Entry">The entry: method and path of a route, else its kind and the type that does the work.</param>
-/// <param name="Dependency">The technology, and the configuration key of the address, the host that the code names, or the client; else <see cref="None"/> or <see cref="Any"/>.</param>
-/// <param name="Answer"><c>hard</c>, <c>soft</c>, <c>start</c>, <c>unknown</c>, or <c>none</c> where the entry asks nobody.</param>
-/// <param name="Reason">Why it is not hard; null for what is.</param>
-/// <param name="Way">The places that the call passes, the last one where it leaves the process.</param>
+/// <summary>Represents the dependency of one program entry, such as a route or a consumer, on one remote component.</summary>
+/// <param name="Program">The name of the program.</param>
+/// <param name="Entry">The method and path for a route; otherwise the kind of the entry and its handler type.</param>
+/// <param name="Dependency">
+/// The technology, followed by the configuration key of the address, the host or the client name. May also be
+/// <see cref="None"/> or <see cref="Any"/>.
+/// </param>
+/// <param name="Answer">
+/// The strength: <c>hard</c>, <c>soft</c>, <c>start</c>, <c>unknown</c>, or <c>none</c> if the entry makes no remote call.
+/// </param>
+/// <param name="Reason">The reason why the dependency is not hard; null for a hard dependency.</param>
+/// <param name="Way">The locations along the call path. The last one is the remote call.</param>
 public sealed record EntryRow(
     string Program,
     string Entry,
@@ -22,16 +27,16 @@ public sealed record EntryRow(
     /// <summary>True if the client was matched by name, because the compiler had no symbol for it.</summary>
     public bool IsInferred { get; init; }
 
-    /// <summary>Stands for the dependency when the entry makes no remote call.</summary>
+    /// <summary>The value of <see cref="Dependency"/> if the entry makes no remote call.</summary>
     public const string None = "-";
 
-    /// <summary>Stands for the dependency where the entry was not followed to its end.</summary>
+    /// <summary>The value of <see cref="Dependency"/> if the entry has a call that could not be resolved.</summary>
     public const string Any = "*";
 
     /// <summary>Returns the rows of a system by program and entry point, with the required dependencies first.</summary>
     /// <param name="projects">
-    /// The projects, with the dependencies of the projects that they reference. If a program occurs with several configurations, the
-    /// strongest dependency of each entry point is returned.
+    /// The projects, including the dependencies of their referenced projects. If a program occurs with several configurations,
+    /// the strongest dependency of each entry point is returned.
     /// </param>
     public static ImmutableArray<EntryRow> RowsOf(ImmutableArray<CodeProject> projects) =>
         [.. projects.GroupBy(project => project.Id).SelectMany(variants => CreateRows([.. variants]))];

@@ -4,7 +4,7 @@ using Spof.Analysis;
 namespace Spof.Reporting;
 
 /// <summary>
-/// The answer of <c>spof routes</c>: for each service of the analyzed targets, the direct and indirect dependencies of its routes.
+/// Produces the output of <c>spof routes</c>: the direct and indirect dependencies of the routes of each analyzed service.
 /// Code that the graph does not contain (health checks, programs that nothing deploys) is listed with the calls that it makes.
 /// </summary>
 public sealed class RoutesReport
@@ -23,6 +23,7 @@ public sealed class RoutesReport
     private readonly List<ResolvedService> _services = [];
     private readonly ILookup<string, EntryRow> _calls;
 
+    /// <summary>Resolves the dependencies of the services to show.</summary>
     /// <param name="system">The system.</param>
     /// <param name="calls">The calls in the code of all programs.</param>
     /// <param name="name">The only service or program to show; null for all.</param>
@@ -96,7 +97,9 @@ public sealed class RoutesReport
         }
     }
 
-    /// <summary>Writes one warning for each input that is invalid, because the routes and calls in it are missing from the report.</summary>
+    /// <summary>
+    /// Writes one warning for each input that is invalid, because the routes and calls in it are missing from the report.
+    /// </summary>
     public static void WriteWarnings(TextWriter output, SystemModel system)
     {
         foreach (var gap in system.Gaps.Where(gap => gap.IsError))
@@ -112,7 +115,7 @@ public sealed class RoutesReport
             new() { ["services"] = _services.ToJsonArray(ConvertService), ["entries"] = Calls.ToJsonArray(ConvertCall) }
         );
 
-    /// <summary>A route without a call of its own is still down when its whole service is, and its row says so.</summary>
+    /// <summary>Adds a reason to the row of a route that makes no remote call but fails when its whole service is down.</summary>
     private static EntryRow Annotate(EntryRow row, IEnumerable<string> required) =>
         row.Dependency == EntryRow.None && required.Any()
             ? row with
@@ -146,7 +149,7 @@ public sealed class RoutesReport
         output.WriteLine();
     }
 
-    /// <summary>A gateway has one row for each service behind it. Startup dependencies are listed once.</summary>
+    /// <summary>Returns a row per route, or per backend for a gateway, and one row for all startup dependencies.</summary>
     private IEnumerable<(string Name, string[] Lines)> GetRouteRows(ResolvedService service)
     {
         var unresolved = service
@@ -156,15 +159,14 @@ public sealed class RoutesReport
         var routes = service.Service.Routes.Zip(service.Dependencies, (route, dependencies) =>
             (Route: route, Dependencies: dependencies)
         );
-        foreach (
-            var group in routes.GroupBy(r =>
-                (
-                    r.Route.Backend,
-                    Name: r.Route.Backend is null ? r.Route.Name : null,
-                    Key: string.Join('\n', DescribeDependencies(r.Dependencies))
-                )
+        var routeGroups = routes.GroupBy(r =>
+            (
+                r.Route.Backend,
+                Name: r.Route.Backend is null ? r.Route.Name : null,
+                Key: string.Join('\n', DescribeDependencies(r.Dependencies))
             )
-        )
+        );
+        foreach (var group in routeGroups)
         {
             var name = group.Key.Name ?? Phrases.Fit(WidestRoute, 2, most => Phrases.List(group.Select(r => r.Route.Name), most));
             var lines = DescribeDependencies(group.First().Dependencies);

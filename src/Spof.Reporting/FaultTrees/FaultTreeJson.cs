@@ -4,13 +4,14 @@ using Spof.Analysis.FaultTrees;
 
 namespace Spof.Reporting;
 
-/// <summary>What was found out about a fault tree, for programs. The members are told in <c>docs/commands.md</c>.</summary>
+/// <summary>Writes the solution of a fault tree as JSON. The schema is documented in <c>docs/commands.md</c>.</summary>
 public static class FaultTreeJson
 {
-    /// <param name="output">Where to write.</param>
-    /// <param name="solution">The answer.</param>
-    /// <param name="maxOrder">The order limit that was asked for.</param>
-    /// <param name="limit">How many cut sets are listed.</param>
+    /// <summary>Writes the minimal cut sets, the probability of the top event and the importance measures.</summary>
+    /// <param name="output">The stream to write to.</param>
+    /// <param name="solution">The solved fault tree.</param>
+    /// <param name="maxOrder">The requested maximum order of the cut sets; null for no limit.</param>
+    /// <param name="limit">The maximum number of cut sets to list.</param>
     public static void Write(Stream output, FaultTreeSolution solution, int? maxOrder, int limit)
     {
         using var json = new Utf8JsonWriter(output, new JsonWriterOptions { Indented = true, NewLine = "\n" });
@@ -92,7 +93,7 @@ public static class FaultTreeJson
         json.WriteEndArray();
     }
 
-    // Text, for a count may have more digits than a number of JSON is read with.
+    // Written as a string, because a count can exceed the precision of most JSON parsers.
     private static void WriteCount(Utf8JsonWriter json, string name, BigInteger count) =>
         json.WriteString(name, count.ToString(System.Globalization.CultureInfo.InvariantCulture));
 

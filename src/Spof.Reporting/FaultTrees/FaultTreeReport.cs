@@ -4,11 +4,11 @@ using Spof.Analysis.FaultTrees;
 
 namespace Spof.Reporting;
 
-/// <summary>What was found out about a fault tree, for people.</summary>
-/// <param name="output">Where to write.</param>
-/// <param name="solution">The answer.</param>
-/// <param name="maxOrder">The order limit that was asked for.</param>
-/// <param name="limit">How many cut sets and how many events are listed.</param>
+/// <summary>Writes the solution of a fault tree as text.</summary>
+/// <param name="output">The writer to write to.</param>
+/// <param name="solution">The solved fault tree.</param>
+/// <param name="maxOrder">The requested maximum order of the cut sets; null for no limit.</param>
+/// <param name="limit">The maximum number of cut sets, and of events, to list.</param>
 public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solution, int? maxOrder, int limit)
 {
     private readonly FaultTree _tree = solution.Tree;
@@ -102,7 +102,10 @@ public sealed class FaultTreeReport(TextWriter output, FaultTreeSolution solutio
     private static string Exact(double p) => p.ToString("G15", CultureInfo.InvariantCulture);
 
     private static string Short(double value) =>
-        double.IsFinite(value) ? value.ToString("G4", CultureInfo.InvariantCulture)
-        : double.IsPositiveInfinity(value) ? "∞"
-        : "-";
+        value switch
+        {
+            double.PositiveInfinity => "∞",
+            double.NegativeInfinity or double.NaN => "-",
+            _ => value.ToString("G4", CultureInfo.InvariantCulture),
+        };
 }

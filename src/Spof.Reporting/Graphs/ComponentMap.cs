@@ -1,9 +1,12 @@
 namespace Spof.Reporting;
 
-/// <summary>One part needs another, by positions in <see cref="ComponentMap.Parts"/>.</summary>
+/// <summary>Represents a dependency between two components, as indexes into <see cref="ComponentMap.Parts"/>.</summary>
 internal readonly record struct MapEdge(int From, int To, Strength Strength);
 
-/// <summary>A target as people draw it: routes are folded into the programs and proxies that they belong to, and two parts have one edge, the strongest.</summary>
+/// <summary>
+/// Represents the simplified graph of a target for diagrams. Routes are merged into their programs and proxies, and parallel
+/// dependencies are merged into the strongest one.
+/// </summary>
 internal sealed class ComponentMap
 {
     private readonly Dictionary<string, Component> _components;
@@ -18,56 +21,81 @@ internal sealed class ComponentMap
         _positions = Parts.Index().ToDictionary(p => p.Item.Id, p => p.Index);
         Edges =
         [
-            .. from need in target.Dependencies
-            where need is not { Phase: Phase.Startup, Strength: Strength.Unknown }
-            from caller in PositionOf(need.From) is { } own ? [own]
-            : need.Client is null || _needs[need.From].All(other => other.Client is not null) ? []
-            : PartsAt(need.From, [])
-            from called in need.Targets.SelectMany(id => PartsAt(id, []))
+            .. from dependency in target.Dependencies
+            where dependency is not { Phase: Phase.Startup, Strength: Strength.Unknown }
+            from caller in FindCallers(dependency)
+            from called in dependency.Targets.SelectMany(id => PartsAt(id, []))
             where caller != called
-            group need.Phase == Phase.Startup ? Strength.Soft : need.Strength by (caller, called) into all
-            select new MapEdge(all.Key.caller, all.Key.called, all.Contains(Strength.Hard) ? Strength.Hard : all.Min()),
+            group GetEdgeStrength(dependency) by (caller, called) into strengths
+            select new MapEdge(strengths.Key.caller, strengths.Key.called, GetStrongest(strengths)),
         ];
     }
 
     public Component[] Parts { get; }
 
-    /// <summary>What only the start needs is soft here.</summary>
+    /// <summary>The edges. A dependency that applies only at startup counts as soft.</summary>
     public MapEdge[] Edges { get; }
 
-    /// <summary>Of a part, or of the program that a route belongs to; null for all else.</summary>
+    /// <summary>Returns the index of a component, or of the program that a route belongs to; null for any other ID.</summary>
     public int? PositionOf(string id) =>
         _positions.TryGetValue(_components.GetValueOrDefault(id)?.PartOf ?? id, out var position) ? position : null;
 
-    /// <summary>Some parts with all that lies up to so many edges from them, nearest first.</summary>
+    /// <summary>Returns the start indexes and all components within <paramref name="depth"/> edges, nearest first.</summary>
     public List<int> Around(IEnumerable<int> start, int depth)
     {
-        var near = start.Distinct().ToList();
-        for (var before = -1; depth-- > 0 && before < near.Count; )
+        var reached = start.Distinct().ToList();
+        var previousCount = -1;
+        while (depth-- > 0 && previousCount < reached.Count)
         {
-            var known = near.ToHashSet();
-            (before, near) = (
-                near.Count,
-                [
-                    .. near.Union(
-                        Edges.Where(e => known.Contains(e.From) || known.Contains(e.To)).SelectMany(e => new[] { e.From, e.To })
-                    ),
-                ]
-            );
+            previousCount = reached.Count;
+            var known = reached.ToHashSet();
+            var neighbors = Edges
+                .Where(e => known.Contains(e.From) || known.Contains(e.To))
+                .SelectMany(e => new[] { e.From, e.To });
+            reached = [.. reached.Union(neighbors)];
         }
 
-        return near;
+        return reached;
     }
 
-    /// <summary>Who is called by calling a route: its proxy, which it needs without a client, and else what lies behind it.</summary>
-    private IEnumerable<int> PartsAt(string id, HashSet<string> seen) =>
-        PositionOf(id) is { } own ? [own]
-        : !seen.Add(id) ? []
-        : _needs[id]
-            .GroupBy(need => need.Client is null)
-            .OrderBy(same => same.Key)
-            .TakeLast(1)
-            .SelectMany(same => same)
-            .SelectMany(need => need.Targets)
-            .SelectMany(next => PartsAt(next, seen));
+    private static Strength GetEdgeStrength(Dependency dependency) =>
+        dependency.Phase == Phase.Startup ? Strength.Soft : dependency.Strength;
+
+    private static Strength GetStrongest(IEnumerable<Strength> strengths) =>
+        strengths.Contains(Strength.Hard) ? Strength.Hard : strengths.Min();
+
+    /// <summary>
+    /// Returns the indexes of the callers of a dependency. The caller of a proxied route's backend is the proxy.
+    /// </summary>
+    private IEnumerable<int> FindCallers(Dependency dependency)
+    {
+        if (PositionOf(dependency.From) is { } index)
+        {
+            return [index];
+        }
+
+        var isProxiedCall = dependency.Client is not null && _needs[dependency.From].Any(other => other.Client is null);
+        return isProxiedCall ? PartsAt(dependency.From, []) : [];
+    }
+
+    /// <summary>
+    /// Returns the indexes of the components that receive a call to an ID. A route resolves to its proxy, which is its dependency
+    /// without a client, or to its backends if it has no proxy.
+    /// </summary>
+    private IEnumerable<int> PartsAt(string id, HashSet<string> seen)
+    {
+        if (PositionOf(id) is { } index)
+        {
+            return [index];
+        }
+
+        if (!seen.Add(id))
+        {
+            return [];
+        }
+
+        var dependencies = _needs[id];
+        var nextHops = dependencies.Any(d => d.Client is null) ? dependencies.Where(d => d.Client is null) : dependencies;
+        return nextHops.SelectMany(d => d.Targets).SelectMany(next => PartsAt(next, seen));
+    }
 }

@@ -6,34 +6,37 @@ public enum GraphFormat
 {
     Mermaid,
 
-    /// <summary>Of Graphviz.</summary>
+    /// <summary>The Graphviz DOT language.</summary>
     Dot,
     GraphMl,
 
-    /// <summary>Its DSL: a workspace with a view of containers.</summary>
+    /// <summary>A Structurizr DSL workspace with a container view.</summary>
     Structurizr,
 
-    /// <summary>Entities of its catalogue.</summary>
+    /// <summary>Backstage catalog entities.</summary>
     Backstage,
 
-    /// <summary>Nodes and edges for programs.</summary>
+    /// <summary>A JSON list of nodes and edges.</summary>
     Json,
 }
 
-/// <summary>Who needs whom, in the languages of other tools.</summary>
+/// <summary>Exports the dependency graph in the formats of other tools.</summary>
 public static class GraphExport
 {
-    /// <summary>More than anybody can read, and than forges draw in time.</summary>
+    /// <summary>
+    /// The maximum size of a Mermaid graph. Larger graphs are unreadable, and Git hosts time out rendering them.
+    /// </summary>
     public const int MostMermaidEdges = 200;
 
     private const string SinglePoint = "single point of failure";
 
-    /// <param name="assessment">The answer.</param>
-    /// <param name="target">One of its targets.</param>
-    /// <param name="format">The language.</param>
-    /// <param name="focus">Ids of the components to begin with; empty for all.</param>
-    /// <param name="depth">How many links from them are followed.</param>
-    /// <returns>Null for Mermaid with more than <see cref="MostMermaidEdges"/> links.</returns>
+    /// <summary>Exports the graph of a target.</summary>
+    /// <param name="assessment">The analysis result.</param>
+    /// <param name="target">The target to export.</param>
+    /// <param name="format">The output format.</param>
+    /// <param name="focus">The IDs of the components to start from; empty for all components.</param>
+    /// <param name="depth">The number of edges to follow from those components.</param>
+    /// <returns>The text, or null for a Mermaid graph with more than <see cref="MostMermaidEdges"/> edges.</returns>
     public static string? Text(
         Assessment assessment,
         DeploymentTarget target,
@@ -54,20 +57,19 @@ public static class GraphExport
         return format == GraphFormat.Mermaid && graph.Edges.Length > MostMermaidEdges ? null : Text(graph, format);
     }
 
-    internal static string Text(GraphSlice graph, GraphFormat format) =>
-        string.Concat(
-            (
-                format switch
-                {
-                    GraphFormat.Mermaid => Mermaid(graph),
-                    GraphFormat.Dot => Dot(graph),
-                    GraphFormat.Json => [GraphJson.Serialize(graph)],
-                    GraphFormat.GraphMl => GraphMl(graph),
-                    GraphFormat.Structurizr => Structurizr(graph),
-                    _ => Backstage(graph),
-                }
-            ).Select(line => line + "\n")
-        );
+    internal static string Text(GraphSlice graph, GraphFormat format)
+    {
+        string[] lines = format switch
+        {
+            GraphFormat.Mermaid => Mermaid(graph),
+            GraphFormat.Dot => Dot(graph),
+            GraphFormat.Json => [GraphJson.Serialize(graph)],
+            GraphFormat.GraphMl => GraphMl(graph),
+            GraphFormat.Structurizr => Structurizr(graph),
+            _ => Backstage(graph),
+        };
+        return string.Concat(lines.Select(line => line + "\n"));
+    }
 
     private static string What(GraphNode node) => Words.Describe(node.Component) + (node.IsSinglePoint ? ", " + SinglePoint : "");
 
@@ -79,11 +81,11 @@ public static class GraphExport
             _ => "may need",
         };
 
-    /// <summary>No word of any of these languages, and without hyphens.</summary>
+    /// <summary>Returns an identifier that has no hyphens and is not a keyword in any of the formats.</summary>
     private static string Identifier(GraphNode node) =>
         "n_" + node.Key.Replace("_", "__", StringComparison.Ordinal).Replace('-', '_');
 
-    /// <summary>For a text in double quotes, as DOT and YAML read it.</summary>
+    /// <summary>Escapes text for a double-quoted DOT or YAML string.</summary>
     private static string Escape(string text) =>
         SafeText.ForXml(text).Replace("\\", @"\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal);
 
@@ -101,7 +103,7 @@ public static class GraphExport
             "  classDef spof stroke:#b81d35,stroke-width:3px",
         ];
 
-        // A label is HTML and Markdown at once: every sign with a meaning in either goes by its number.
+        // Mermaid parses a label as both HTML and Markdown, so special characters are written as numeric entities.
         static string Label(string text) =>
             string.Concat(
                 SafeText
@@ -203,7 +205,7 @@ public static class GraphExport
             "}",
         ];
 
-        // Names must differ, and "${…}" would be filled from the environment.
+        // Structurizr requires unique names, and it expands "${...}" from environment variables.
         string Name(GraphNode node) => Quoted(names[Quoted(node.Component.Name)].Count() > 1 ? node.Key : node.Component.Name);
         static string Tags(GraphNode node) =>
             $"\"{Words.Describe(node.Component.Kind)}{(node.IsSinglePoint ? "," + SinglePoint : "")}\"";
@@ -230,22 +232,21 @@ public static class GraphExport
                       name: "{{node.Key}}"
                       title: "{{Escape(node.Component.Name)}}"
                       description: "{{Escape(What(node))}}"
-                      tags: [{{(node.IsSinglePoint ? "single-point-of-failure" : "")}}]
+                      tags: [{{FormatTags(node)}}]
                     spec:
-                      type: {{(
-                        node.Component.Kind == ComponentKind.Workload
-                            ? "service\n  lifecycle: production"
-                            : Words.Describe(node.Component.Kind)
-                    )}}
+                      type: {{FormatType(node)}}
                       owner: unknown
                       system: "{{system}}"
                       dependsOn: [{{string.Join(", ", needs[node].Select(name => $"\"{name}\""))}}]
-                    """.ReplaceLineEndings(
-                    "\n"
-                )
+                    """.ReplaceLineEndings("\n")
             ),
         ];
 
+        static string FormatTags(GraphNode node) => node.IsSinglePoint ? "single-point-of-failure" : "";
+        static string FormatType(GraphNode node) =>
+            node.Component.Kind == ComponentKind.Workload
+                ? "service\n  lifecycle: production"
+                : Words.Describe(node.Component.Kind);
         static string KindOf(GraphNode node) => node.Component.Kind == ComponentKind.Workload ? "Component" : "Resource";
     }
 }

@@ -1,40 +1,33 @@
 namespace Spof.Reporting;
 
-/// <summary>A box of an exported graph.</summary>
-/// <param name="Key">A name of letters, digits, hyphens and underscores that no other one has.</param>
-/// <param name="Component">What it stands for.</param>
-/// <param name="IsSinglePoint">True where its loss alone stops an entry point.</param>
+/// <summary>Represents a node of an exported graph.</summary>
+/// <param name="Key">A unique name that consists of letters, digits, hyphens and underscores.</param>
+/// <param name="Component">The component that the node represents.</param>
+/// <param name="IsSinglePoint">True if the failure of this component alone takes down an entry point.</param>
 internal sealed record GraphNode(string Key, Component Component, bool IsSinglePoint);
 
-/// <summary>Some parts of a target, and the needs among them.</summary>
+/// <summary>Represents a subset of a target's components and the dependencies among them.</summary>
 internal sealed class GraphSlice
 {
-    /// <summary>Backstage takes names of 63 characters.</summary>
+    /// <summary>The maximum length of a key without its suffix. Backstage limits names to 63 characters.</summary>
     private const int LongestKey = 50;
 
     public GraphSlice(Assessment assessment, DeploymentTarget target, ComponentMap map, IEnumerable<int> positions)
     {
-        var points = assessment
+        var singlePointIds = assessment
             .Findings.Where(f => f.TargetId == target.Id && f.StopsAlone)
             .Select(f => f.NodeId)
             .ToHashSet(StringComparer.Ordinal);
-        var nodes = positions
-            .Order()
-            .GroupBy(position => KeyOf(map.Parts[position].Name))
-            .SelectMany(same =>
-                same.Select(
-                    (position, i) =>
-                        (
-                            position,
-                            Node: new GraphNode(
-                                i == 0 ? same.Key : $"{same.Key}_{i + 1}",
-                                map.Parts[position],
-                                points.Contains(map.Parts[position].Id)
-                            )
-                        )
-                )
-            )
-            .ToDictionary();
+        var nodes = new Dictionary<int, GraphNode>();
+        foreach (var sameKey in positions.Order().GroupBy(position => KeyOf(map.Parts[position].Name)))
+        {
+            foreach (var (ordinal, position) in sameKey.Index())
+            {
+                var component = map.Parts[position];
+                var key = ordinal == 0 ? sameKey.Key : $"{sameKey.Key}_{ordinal + 1}";
+                nodes.Add(position, new GraphNode(key, component, singlePointIds.Contains(component.Id)));
+            }
+        }
         Name = assessment.System.Name;
         Nodes = [.. nodes.Values];
         Edges =
@@ -45,20 +38,20 @@ internal sealed class GraphSlice
         ];
     }
 
-    /// <summary>Of the system.</summary>
+    /// <summary>The name of the system.</summary>
     public string Name { get; }
 
     public GraphNode[] Nodes { get; }
 
     public (GraphNode From, GraphNode To, Strength Strength)[] Edges { get; }
 
-    public static string KeyOf(string name) =>
-        string.Join(
-            '-',
-            string.Concat(name.Take(LongestKey).Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' '))
-                .Split(' ', StringSplitOptions.RemoveEmptyEntries)
-        )
-            is { Length: > 0 } key
-            ? key
-            : "part";
+    /// <summary>Converts a name to lowercase ASCII words that are joined by hyphens.</summary>
+    public static string KeyOf(string name)
+    {
+        var words = string.Concat(
+                name.Take(LongestKey).Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : ' ')
+            )
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        return words.Length > 0 ? string.Join('-', words) : "part";
+    }
 }

@@ -8,12 +8,16 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Reporting;
 
-/// <summary>One page that needs no network. What was scanned travels as compressed data, and reaches the document as text alone.</summary>
+/// <summary>
+/// Writes the report as one self-contained HTML page. Scanned content is embedded as compressed data and is inserted into the
+/// document only as text.
+/// </summary>
 public static partial class HtmlReport
 {
-    /// <param name="output">Takes the page.</param>
-    /// <param name="assessment">The answer.</param>
-    /// <param name="version">Of the tool.</param>
+    /// <summary>Writes the page.</summary>
+    /// <param name="output">The writer to write to.</param>
+    /// <param name="assessment">The analysis result.</param>
+    /// <param name="version">The version of the tool.</param>
     public static void Write(TextWriter output, Assessment assessment, string version)
     {
         var content = new PageContent(assessment, version);
@@ -36,7 +40,7 @@ public static partial class HtmlReport
         );
     }
 
-    /// <summary>A file of the page, with the line ends that a browser hashes.</summary>
+    /// <summary>Reads an embedded file of the page. Line endings are normalized to LF, as browsers do before hashing.</summary>
     internal static string Resource(string name)
     {
         using var reader = new StreamReader(typeof(HtmlReport).Assembly.GetManifestResourceStream("page/" + name)!);

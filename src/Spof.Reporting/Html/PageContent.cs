@@ -3,20 +3,24 @@ using Spof.Text;
 
 namespace Spof.Reporting;
 
-/// <summary>An assessment in the words of the page, for each judged target.</summary>
+/// <summary>Converts an assessment to the data that the HTML report shows for each analyzed target.</summary>
 internal sealed class PageContent(Assessment assessment, string version)
 {
-    /// <summary>Of findings, and of the rows of a table; the result in JSON has all.</summary>
+    /// <summary>The maximum number of findings, and of rows per table. The JSON result is not limited.</summary>
     public const int MostRows = 1000;
 
-    /// <summary>The services that have a summary and a list of dependencies; resolving them costs time in a large system.</summary>
+    /// <summary>
+    /// The maximum number of services whose summary and dependencies are resolved, which is slow in a large system.
+    /// </summary>
     private const int MostSummaries = 200;
 
     private const int MostUrgentFindings = 50;
     private const int MostNames = 12;
     private const int ClauseWidth = 70;
 
-    /// <summary>Each fix that can be tried out brings a model of its own: so many components of them all together.</summary>
+    /// <summary>
+    /// The maximum total number of components in the models of the fixes. Each simulated fix needs its own model.
+    /// </summary>
     private const int RoomForFixes = 3000;
 
     private readonly (DeploymentTarget Target, ComponentMap Map)[] _judged =
@@ -214,24 +218,16 @@ internal sealed class PageContent(Assessment assessment, string version)
                 .ToDictionary(c => c.Id, c => map.PositionOf(c.Id)!.Value),
             [.. findings.Take(MostRows).Select(Describe)],
             findings.Count,
-            [
-                .. answer
-                    .Advice.Take(MostRows)
-                    .Select(
-                        (fix, rank) =>
-                            new PageFix(
-                                fix.Id,
-                                fix.NodeId,
-                                fix.Text,
-                                fix.Caution,
-                                DescribeEffect(fix, effects),
-                                (rank + 1) * target.Components.Length <= RoomForFixes
-                                    ? new LossModel(assessment.System, target, fix.Id)
-                                    : null
-                            )
-                    ),
-            ],
+            [.. answer.Advice.Take(MostRows).Select(DescribeFix)],
             new PageTables(assessment.System, target, answer).All(findings, version)
         );
+
+        PageFix DescribeFix(Advice fix, int rank)
+        {
+            var effect = DescribeEffect(fix, effects);
+            var canSimulate = (rank + 1) * target.Components.Length <= RoomForFixes;
+            var fixedModel = canSimulate ? new LossModel(assessment.System, target, fix.Id) : null;
+            return new(fix.Id, fix.NodeId, fix.Text, fix.Caution, effect, fixedModel);
+        }
     }
 }

@@ -4,7 +4,10 @@ using Spof.Analysis;
 
 namespace Spof.Reporting;
 
-/// <summary>What the first view of one target shows. Each edge is three numbers: from, to, and its <see cref="Strength"/>.</summary>
+/// <summary>
+/// Holds the overview of one target in the HTML report. Each edge is three numbers: the caller's index, the callee's index and
+/// the <see cref="Strength"/>.
+/// </summary>
 internal sealed record PageTarget(
     string Name,
     string Headline,
@@ -18,10 +21,13 @@ internal sealed record PageTarget(
     PageDomain[] Domains
 );
 
-/// <summary>A number at the top, and the tab that explains it.</summary>
+/// <summary>Holds a key figure at the top of the page, and the name of the tab that explains it.</summary>
 internal sealed record PageFigure(string Label, string Value, string Tab);
 
-/// <summary>A box of the map, with the worst level of the findings that it stops something alone, and the narrowest named domains that it runs in.</summary>
+/// <summary>
+/// Holds a component of the diagram, with the highest severity of its single point of failure findings and the narrowest named
+/// failure domains that it runs in.
+/// </summary>
 internal sealed record PagePart(
     string Id,
     string Name,
@@ -38,13 +44,16 @@ internal sealed record PageDomain(string Id, string Name, string Kind, string? P
 /// <summary>A row of the table of services. The tone is a CSS class.</summary>
 internal sealed record PageService(string Id, string Name, string Size, string[] Summary, string Tone);
 
-/// <summary>An error or warning on the first view, with the services that it takes down and the action of its fix.</summary>
+/// <summary>Holds an error or warning of the overview, with the services that it takes down and the action of its fix.</summary>
 internal sealed record PageUrgentFinding(string Node, string Name, string Level, string Impact, string Action);
 
-/// <summary>A route with its components, by position in the model, and its dependencies in words.</summary>
+/// <summary>Holds a route, with the model indexes of its components and descriptions of its dependencies.</summary>
 internal sealed record PageRoute(string Name, int[] Components, string[] Dependencies);
 
-/// <summary>The rest of one target, unpacked after the first view. The owners are, by the id of each route of a program, its position among the parts.</summary>
+/// <summary>
+/// Holds the data of one target that is decompressed after the overview is shown. <c>Owners</c> maps the ID of each route to the
+/// index of its program among the components of the diagram.
+/// </summary>
 internal sealed record PageDetails(
     LossModel Model,
     PageRoute[][] Routes,
@@ -73,7 +82,7 @@ internal sealed record PageFinding(
 
 internal sealed record PageHop(string Layer, string At, string Text, bool IsInferred, string? Whose);
 
-/// <summary>A change; with a model where it can be tried out in the page.</summary>
+/// <summary>Holds a recommended change. <c>Model</c> is set if the page can simulate the change.</summary>
 internal sealed record PageFix(string Id, string Node, string Text, string Caution, string Effect, LossModel? Model);
 
 internal sealed record PageTable(string Title, string Note, string[] Head, string[][] Rows);
@@ -87,7 +96,7 @@ internal sealed record PageTable(string Title, string Note, string[] Head, strin
 [JsonSerializable(typeof(PageDetails[]))]
 internal sealed partial class PageJson : JsonSerializerContext
 {
-    /// <summary>No sign without a shape reaches the page.</summary>
+    /// <summary>Sanitizes every string, so that no control or invisible character reaches the page.</summary>
     internal sealed class VisibleText : JsonConverter<string>
     {
         public override string? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>

@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>The tabs of the page that are tables.</summary>
+/// <summary>Builds the tables of the HTML report.</summary>
 internal sealed class PageTables(SystemModel system, DeploymentTarget target, TargetAssessment answer)
 {
     private readonly Dictionary<string, string> _nodes = NamedNode
@@ -9,6 +9,7 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
         .ToDictionary(n => n.Id, n => n.Name);
     private readonly ServiceMap _services = new(target);
 
+    /// <summary>Returns the tables of each tab, by the name of the tab.</summary>
     public Dictionary<string, PageTable[]> All(List<Finding> findings, string version) =>
         new()
         {
@@ -143,25 +144,39 @@ internal sealed class PageTables(SystemModel system, DeploymentTarget target, Ta
                 )
         );
 
+    private IEnumerable<ServiceEstimate> GetWorstEstimates() =>
+        answer.Availability is { } availability ? WorstEstimates.Find(target, availability) : [];
+
     private PageTable Budget() =>
         Table(
             "Downtime",
             "An estimate for the worst route of each service, from the figures on the Method tab. It excludes bad deployments, operator errors and overload.",
             ["Service", "Downtime a year", "Allowed by the SLO", "Main causes"],
-            from service in answer.Availability is { } availability ? WorstEstimates.Find(target, availability) : []
+            from service in GetWorstEstimates()
             from estimate in service.Modes
             group estimate by (service.Name, estimate.Percent, Wanted: service.EntryPoint.TargetOf(estimate.Mode)) into same
             let first = same.First()
             select new[]
             {
                 same.Key.Name + (same.Count() > 1 ? "" : $" ({Words.Describe(first.Mode)})"),
-                first.Percent is { } percent
-                    ? Downtime.Text(EntryPointAvailability.MinutesPerYear(percent), first.IsStated)
-                    : "unknown: " + first.WhyNotExact,
-                same.Key.Wanted is { } wanted
-                    ? Downtime.Exact(EntryPointAvailability.MinutesPerYear(wanted)) + (first.Percent < wanted ? ", missed" : "")
-                    : "",
+                FormatEstimatedDowntime(first),
+                FormatAllowedDowntime(same.Key.Wanted, first.Percent),
                 string.Join(", ", first.Shares.Take(3).Select(share => $"{NameOf(share.NodeId)} {share.Criticality * 100:0}%")),
             }
         );
+
+    private static string FormatEstimatedDowntime(EntryPointAvailability estimate) =>
+        estimate.Percent is { } percent
+            ? Downtime.Text(EntryPointAvailability.MinutesPerYear(percent), estimate.IsStated)
+            : "unknown: " + estimate.WhyNotExact;
+
+    private static string FormatAllowedDowntime(double? sloPercent, double? estimatedPercent)
+    {
+        if (sloPercent is not { } slo)
+        {
+            return "";
+        }
+
+        return Downtime.Exact(EntryPointAvailability.MinutesPerYear(slo)) + (estimatedPercent < slo ? ", missed" : "");
+    }
 }

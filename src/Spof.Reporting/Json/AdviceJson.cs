@@ -2,13 +2,13 @@ using System.Text.Json.Nodes;
 
 namespace Spof.Reporting;
 
-/// <summary>The answer of <c>spof advise</c> as JSON. <c>docs/commands.md</c> describes the members.</summary>
+/// <summary>Writes the result of <c>spof advise</c> as JSON. The schema is documented in <c>docs/commands.md</c>.</summary>
 /// <param name="unit">The unit of the prices.</param>
 public sealed class AdviceJson(string unit)
 {
     private readonly List<JsonObject> _targets = [];
 
-    /// <summary>Adds the answer for one target.</summary>
+    /// <summary>Adds the advice for one target.</summary>
     /// <param name="target">The target.</param>
     /// <param name="advice">The changes to list, the best first.</param>
     /// <param name="plan">The changes to make within a budget; null if no budget was given.</param>

@@ -4,10 +4,10 @@ using Spof.Analysis;
 
 namespace Spof.Reporting;
 
-/// <summary>The answer of <c>spof fail</c> as JSON. <c>docs/commands.md</c> describes the members.</summary>
+/// <summary>Writes the result of <c>spof fail</c> as JSON. The schema is documented in <c>docs/commands.md</c>.</summary>
 public static class FailJson
 {
-    /// <summary>Writes one document with the answer for each target.</summary>
+    /// <summary>Writes one document with the simulation result of each target.</summary>
     public static void Write(TextWriter output, IEnumerable<(DeploymentTarget Target, WhatIfResult Result)> answers) =>
         JsonReports.Write(
             output,

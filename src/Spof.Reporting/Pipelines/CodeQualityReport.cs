@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Spof.Reporting;
 
-/// <summary>The code quality report of GitLab, which itself tells new from known by the fingerprints.</summary>
+/// <summary>Writes a GitLab Code Quality report. GitLab uses the fingerprints to identify new findings.</summary>
 public static class CodeQualityReport
 {
     public static void Write(Stream stream, Assessment assessment, RunContext run)

@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>One row a finding, accepted ones too.</summary>
+/// <summary>Writes the findings as CSV, one per row, including accepted ones.</summary>
 public static class FindingCsv
 {
     public static void Write(TextWriter output, Assessment assessment, RunContext run)

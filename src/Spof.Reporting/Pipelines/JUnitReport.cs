@@ -4,34 +4,21 @@ using static Spof.Reporting.SafeText;
 namespace Spof.Reporting;
 
 /// <summary>
-/// JUnit XML: a test case for each rule and service that has a finding, failed where that trips the gate and else skipped. The gate is a case too, so that a scan
-/// without a verdict is not green.
+/// Writes JUnit XML with a test case for each rule and service that has a finding. A case fails if the finding fails the quality
+/// gate, and is skipped otherwise. The gate is also a test case, so that an inconclusive scan does not pass.
 /// </summary>
 public static class JUnitReport
 {
     public static void Write(TextWriter output, Assessment assessment, RunContext run)
     {
+        var gateFailure = run.ExitCode == 0 ? null : new XElement("failure", new XAttribute("message", ForXml(run.Gate ?? "")));
         XElement[] cases =
         [
-            Case(
-                "spof",
-                "gate",
-                run.ExitCode == 0 ? null : new XElement("failure", new XAttribute("message", ForXml(run.Gate ?? "")))
-            ),
+            Case("spof", "gate", gateFailure),
             .. from finding in assessment.JudgedFindings.OrderBy(f => f.IsAccepted || f.IsInBaseline)
             from subject in finding.Services.Select(service => service.Name).DefaultIfEmpty(finding.NodeName)
             group finding by (finding.RuleId, finding.TargetId, subject) into same
-            let fails = run.FailOn > FindingLevel.None
-                && same.Any(f => f is { IsAccepted: false, IsInBaseline: false } && f.Level >= run.FailOn)
-            select Case(
-                $"{same.Key.RuleId}.{same.Key.TargetId ?? "code"}",
-                same.Key.subject,
-                new XElement(
-                    fails ? "failure" : "skipped",
-                    new XAttribute("message", ForXml(same.First().Message)),
-                    string.Join('\n', same.Take(20).Select(f => ForXml($"{run.PlaceOf(f)}: {f.Message} {f.Fix}")))
-                )
-            ),
+            select Case($"{same.Key.RuleId}.{same.Key.TargetId ?? "code"}", same.Key.subject, CreateOutcome(same, run)),
         ];
         output.WriteLine("""<?xml version="1.0" encoding="utf-8"?>""");
         output.WriteLine(
@@ -49,6 +36,18 @@ public static class JUnitReport
             )
                 .ToString()
                 .ReplaceLineEndings("\n")
+        );
+    }
+
+    private static XElement CreateOutcome(IEnumerable<Finding> findings, RunContext run)
+    {
+        var failsGate =
+            run.FailOn > FindingLevel.None
+            && findings.Any(f => f is { IsAccepted: false, IsInBaseline: false } && f.Level >= run.FailOn);
+        return new XElement(
+            failsGate ? "failure" : "skipped",
+            new XAttribute("message", ForXml(findings.First().Message)),
+            string.Join('\n', findings.Take(20).Select(f => ForXml($"{run.PlaceOf(f)}: {f.Message} {f.Fix}")))
         );
     }
 

@@ -1,12 +1,14 @@
 namespace Spof.Reporting;
 
-/// <summary>Findings as the lines that editors and pipelines pick out of a log. What a baseline has is left out.</summary>
+/// <summary>Writes findings as log lines that editors and CI systems recognize. Baseline findings are omitted.</summary>
 public static class LogLines
 {
-    /// <summary>GitHub shows ten annotations of a level for one step.</summary>
+    /// <summary>The number of annotations per severity that GitHub shows for one step.</summary>
     private const int MostOfLevel = 10;
 
-    /// <summary>As the compiler writes them; the matchers of editors and of setup-dotnet want the bracket at the end.</summary>
+    /// <summary>
+    /// Writes compiler-style lines. The problem matchers of editors and setup-dotnet require the final brackets.
+    /// </summary>
     public static void WriteMsBuild(TextWriter output, Assessment assessment, RunContext run)
     {
         var system = SafeText.MakeSafe(assessment.System.Name).Replace('[', '(').Replace(']', ')');
@@ -20,7 +22,7 @@ public static class LogLines
         }
     }
 
-    /// <summary>Workflow commands of GitHub Actions, for errors and warnings.</summary>
+    /// <summary>Writes errors and warnings as GitHub Actions workflow commands.</summary>
     public static void WriteGitHub(TextWriter output, Assessment assessment, RunContext run)
     {
         foreach (
@@ -47,7 +49,7 @@ public static class LogLines
             Data(text).Replace(":", "%3A", StringComparison.Ordinal).Replace(",", "%2C", StringComparison.Ordinal);
     }
 
-    /// <summary>Logging commands of Azure Pipelines, for errors and warnings.</summary>
+    /// <summary>Writes errors and warnings as Azure Pipelines logging commands.</summary>
     public static void WriteAzure(TextWriter output, Assessment assessment, RunContext run)
     {
         Finding[] findings = [.. Counting(assessment).Where(f => f.Level >= FindingLevel.Warning)];

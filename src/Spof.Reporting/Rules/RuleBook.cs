@@ -3,14 +3,14 @@ using Spof.Text;
 
 namespace Spof.Reporting;
 
-/// <summary>All rule pages, embedded when the tool is built.</summary>
+/// <summary>Provides the rule documentation pages, which are embedded at build time.</summary>
 public static class RuleBook
 {
     private const string Prefix = "rules/";
 
     private static readonly Lazy<ImmutableSortedDictionary<string, RulePage>> Pages = new(Load);
 
-    /// <summary>Where the project is public.</summary>
+    /// <summary>The URL of the project's public repository.</summary>
     public static string Home => PublicAddress.Repository;
 
     public static IEnumerable<RulePage> All => Pages.Value.Values;

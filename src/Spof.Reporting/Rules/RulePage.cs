@@ -1,17 +1,20 @@
 namespace Spof.Reporting;
 
-/// <summary>One rule page (<c>docs/rules/SPOFnnnn.md</c>): the only source for explain, SARIF help and the web page.</summary>
-/// <param name="Id">Rule id.</param>
-/// <param name="Title">The sentence after the id in the title.</param>
+/// <summary>
+/// Represents the documentation of a rule (<c>docs/rules/SPOFnnnn.md</c>), which is the single source for <c>spof explain</c>,
+/// the SARIF help and the website.
+/// </summary>
+/// <param name="Id">The rule ID.</param>
+/// <param name="Title">The text that follows the ID in the page's title.</param>
 /// <param name="Markdown">The whole page.</param>
-/// <param name="Sections">Text of each section by its heading.</param>
+/// <param name="Sections">The text of each section, by heading.</param>
 public sealed record RulePage(string Id, string Title, string Markdown, ImmutableDictionary<string, string> Sections)
 {
-    /// <summary>First paragraph of "Impact": what the rule reports.</summary>
+    /// <summary>The first paragraph of the "Impact" section, or the title if there is no such section.</summary>
     public string Summary =>
         Sections.TryGetValue("Impact", out var text) ? text.Split("\n\n", 2)[0].ReplaceLineEndings(" ").Trim() : Title;
 
-    /// <summary>The group of rules that the first digit of the ID stands for.</summary>
+    /// <summary>The name of the rule category, which is determined by the first digit of the ID.</summary>
     public string Category =>
         Id["SPOF".Length] switch
         {
@@ -25,7 +28,9 @@ public sealed record RulePage(string Id, string Title, string Markdown, Immutabl
             _ => "Other",
         };
 
-    /// <summary>The first default severity that the page names, such as "warning"; null if the severity depends on the impact.</summary>
+    /// <summary>
+    /// The first default severity that the page names, such as "warning"; null if the severity depends on the impact.
+    /// </summary>
     public string? DefaultSeverity =>
         FindProperty("Default severity")?.Split(' ', ';', ',', ':')[0].ToLowerInvariant() is { } word and not "depends"
             ? word

@@ -6,11 +6,11 @@ using Markdig.Syntax.Inlines;
 namespace Spof.Reporting;
 
 /// <summary>Renders the Markdown of a rule page for a terminal.</summary>
-/// <param name="output">Where the page is written.</param>
+/// <param name="output">The writer to write to.</param>
 /// <param name="screen">The width and color support of the terminal.</param>
 public sealed class RulePageText(TextWriter output, Screen screen)
 {
-    /// <summary>Prose is hard to read in longer lines, even on a wide terminal.</summary>
+    /// <summary>The maximum line length. Longer lines of prose are hard to read, even on a wide terminal.</summary>
     internal const int MaxWidth = 100;
 
     private const string Indent = "  ";
@@ -57,7 +57,7 @@ public sealed class RulePageText(TextWriter output, Screen screen)
             _ => [],
         };
 
-    /// <summary>The underline marks a heading also where there is no color.</summary>
+    /// <summary>Renders a heading with an underline, so that it stands out without color.</summary>
     private List<string> RenderHeading(HeadingBlock heading, int width)
     {
         var lines = Wrap(RenderInline(heading.Inline), width);

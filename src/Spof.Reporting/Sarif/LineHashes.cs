@@ -3,8 +3,8 @@ using System.Globalization;
 namespace Spof.Reporting;
 
 /// <summary>
-/// The line fingerprint of code scanning (<c>primaryLocationLineHash</c>): a rolling hash over the next 100 characters that are
-/// neither space nor tab, so that it survives moved lines and changed indentation. Same arithmetic as GitHub's upload action.
+/// Computes the line fingerprint of code scanning (<c>primaryLocationLineHash</c>) as GitHub's upload action does. It is a
+/// rolling hash of the next 100 characters other than spaces and tabs, so moving or re-indenting a line does not change it.
 /// </summary>
 internal static class LineHashes
 {
@@ -12,7 +12,7 @@ internal static class LineHashes
     private const long Multiplier = 37;
     private const char EndOfFile = '\uFFFF';
 
-    /// <summary>Fingerprint of each line, first line first: hash and the number of lines so far with that hash.</summary>
+    /// <summary>Returns the fingerprint of each line as <c>hash:n</c>, where n counts the lines with that hash so far.</summary>
     public static IReadOnlyList<string> HashLines(string text)
     {
         var hashes = new List<string>();

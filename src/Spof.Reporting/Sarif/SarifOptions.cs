@@ -1,11 +1,13 @@
 namespace Spof.Reporting;
 
-/// <summary>What a SARIF run says about itself besides the findings.</summary>
-/// <param name="ToolVersion">Semantic version of the tool.</param>
-/// <param name="ExitCode">Exit code of the run.</param>
-/// <param name="MaxResults">Results written at most; a notification tells how many were left out.</param>
-/// <param name="PathPrefix">The scanned folder relative to the root of the repository, with a trailing slash; empty for the root itself.</param>
-/// <param name="ReadFile">Gives the text of a scanned file for the code-scanning fingerprint; null when it cannot be read.</param>
+/// <summary>Holds the options and run metadata of a SARIF report.</summary>
+/// <param name="ToolVersion">The semantic version of the tool.</param>
+/// <param name="ExitCode">The exit code of the run.</param>
+/// <param name="MaxResults">The maximum number of results. A notification reports how many were omitted.</param>
+/// <param name="PathPrefix">
+/// The scanned folder relative to the repository root, with a trailing slash; empty for the root.
+/// </param>
+/// <param name="ReadFile">Returns the text of a scanned file for line fingerprints, or null if it cannot be read.</param>
 public sealed record SarifOptions(
     string ToolVersion,
     int ExitCode,
@@ -14,6 +16,9 @@ public sealed record SarifOptions(
     Func<string, string?>? ReadFile = null
 )
 {
-    /// <summary>True for a rule of its own for each single point of failure, such as <c>SPOF7001/orders-db</c>: code scanning takes the title of an alert from its rule.</summary>
+    /// <summary>
+    /// True to emit a separate rule for each single point of failure, such as <c>SPOF7001/orders-db</c>. Code scanning takes the
+    /// title of an alert from its rule.
+    /// </summary>
     public bool TitlesByFinding { get; init; }
 }

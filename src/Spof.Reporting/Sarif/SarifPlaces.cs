@@ -3,16 +3,17 @@ using Spof.Text;
 
 namespace Spof.Reporting;
 
-/// <summary>Writes places of scanned files, as paths from the root of the repository.</summary>
+/// <summary>Writes SARIF locations, with paths relative to the repository root.</summary>
 internal sealed class SarifPlaces(Utf8JsonWriter json, SarifOptions options)
 {
-    /// <summary>Name of the base of all paths.</summary>
+    /// <summary>The <c>uriBaseId</c> of all paths.</summary>
     public const string Root = "SRCROOT";
 
     private readonly Dictionary<string, IReadOnlyList<string>> _lineHashes = new(StringComparer.Ordinal);
 
-    /// <param name="at">The place.</param>
-    /// <param name="text">The short text that stands there; null when it is not known.</param>
+    /// <summary>Writes the <c>physicalLocation</c> property.</summary>
+    /// <param name="at">The location.</param>
+    /// <param name="text">The source snippet at the location; null if it is unknown.</param>
     public void Write(SourcePosition at, string? text)
     {
         at = at.FromRoot(options.PathPrefix);
@@ -35,7 +36,7 @@ internal sealed class SarifPlaces(Utf8JsonWriter json, SarifOptions options)
         json.WriteEndObject();
     }
 
-    /// <summary>The fingerprint of the line for code scanning; null when the file cannot be read.</summary>
+    /// <summary>Returns the code scanning fingerprint of a line, or null if the file cannot be read.</summary>
     public string? LineHash(SourcePosition at)
     {
         var hashes = _lineHashes.GetOrAdd(at.Path, _ =>

@@ -4,8 +4,8 @@ using static Spof.Reporting.SarifText;
 namespace Spof.Reporting;
 
 /// <summary>
-/// Writes SARIF 2.1.0 for code scanning: one run, relative URIs, ranked results, fingerprints. Accepted findings are left out, because
-/// code scanning would open them again.
+/// Writes SARIF 2.1.0 for code scanning: one run, relative URIs, ranked results, fingerprints. Accepted findings are left out,
+/// because code scanning would open them again.
 /// </summary>
 public sealed class SarifReport
 {
@@ -55,14 +55,7 @@ public sealed class SarifReport
         foreach (var finding in _results.Take(_options.MaxResults))
         {
             var rule = RuleOf(finding);
-            writer.Write(
-                finding,
-                rule,
-                Array.FindIndex(_rules, r => r.Key == rule),
-                _assessment.Changes is null ? null
-                    : finding.IsInBaseline ? "unchanged"
-                    : "new"
-            );
+            writer.Write(finding, rule, Array.FindIndex(_rules, r => r.Key == rule), GetBaselineState(finding));
         }
 
         _json.WriteEndArray();
@@ -70,6 +63,16 @@ public sealed class SarifReport
         _json.WriteEndArray();
         _json.WriteEndObject();
         _json.Flush();
+    }
+
+    private string? GetBaselineState(Finding finding)
+    {
+        if (_assessment.Changes is null)
+        {
+            return null;
+        }
+
+        return finding.IsInBaseline ? "unchanged" : "new";
     }
 
     private string RuleOf(Finding finding) =>
@@ -160,7 +163,7 @@ public sealed class SarifReport
         _json.WriteEndArray();
     }
 
-    /// <summary>How well the code was read, so that a clean result is not taken for a complete one.</summary>
+    /// <summary>Writes how much of the code was loaded, so that a clean result is not mistaken for a complete one.</summary>
     private void WriteLoad()
     {
         var system = _assessment.System;

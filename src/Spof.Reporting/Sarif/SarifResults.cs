@@ -3,13 +3,14 @@ using static Spof.Reporting.SarifText;
 
 namespace Spof.Reporting;
 
-/// <summary>Writes findings as results of SARIF: where they stand, what shows them, how they are told apart.</summary>
+/// <summary>Writes findings as SARIF results, with their locations, evidence and fingerprints.</summary>
 internal sealed class SarifResults(Utf8JsonWriter json, SarifPlaces places)
 {
+    /// <summary>Writes one result.</summary>
     /// <param name="finding">The finding.</param>
-    /// <param name="ruleId">Of its rule in the run.</param>
-    /// <param name="ruleIndex">Position of that rule.</param>
-    /// <param name="baselineState">Null without a baseline.</param>
+    /// <param name="ruleId">The ID of the finding's rule in this SARIF run.</param>
+    /// <param name="ruleIndex">The index of that rule in the run's list of rules.</param>
+    /// <param name="baselineState">The SARIF baseline state; null if there is no baseline.</param>
     public void Write(Finding finding, string ruleId, int ruleIndex, string? baselineState)
     {
         var main = finding.Place;
@@ -141,8 +142,10 @@ internal sealed class SarifResults(Utf8JsonWriter json, SarifPlaces places)
         return chain.Length == 0 ? Escape(finding.Message) : $"{Escape(finding.Message)} Evidence: {string.Join(" → ", chain)}.";
     }
 
-    private static string Step(Evidence hop) =>
-        Escape(
-            $"{hop.Layer}: {(hop.Text.Length == 0 ? hop.At.ToString() : hop.Text)}{(hop.How == Certainty.Inferred ? " (inferred)" : "")}."
-        );
+    private static string Step(Evidence hop)
+    {
+        var text = hop.Text.Length == 0 ? hop.At.ToString() : hop.Text;
+        var certainty = hop.How == Certainty.Inferred ? " (inferred)" : "";
+        return Escape($"{hop.Layer}: {text}{certainty}.");
+    }
 }

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Spof.Reporting;
 
-/// <summary>The model in words and values of SARIF.</summary>
+/// <summary>Converts text and model values to their SARIF representation.</summary>
 internal static class SarifText
 {
     public static void WriteMessage(this Utf8JsonWriter json, string name, string text)
@@ -14,7 +14,7 @@ internal static class SarifText
 
     public static string Sentence(string text) => text.EndsWith('.') ? text : text + ".";
 
-    /// <summary>Brackets of scanned text must not become links of a SARIF message.</summary>
+    /// <summary>Escapes brackets and backslashes, so that scanned text cannot create links in a SARIF message.</summary>
     public static string Escape(string text) =>
         SafeText
             .MakeSafe(text, 1000)

@@ -1,11 +1,11 @@
 namespace Spof.Reporting;
 
-/// <summary>The first change of <c>spof advise</c>, with which every summary ends.</summary>
+/// <summary>Represents the top recommendation of <c>spof advise</c>, which ends every summary.</summary>
 /// <param name="NodeName">The name of the component or domain to change.</param>
 /// <param name="Advice">The change.</param>
 internal sealed record FirstFix(string NodeName, Advice Advice)
 {
-    /// <summary>Returns the first change; null when there is no advice or the scan is inconclusive.</summary>
+    /// <summary>Returns the top recommendation, or null if there is no advice or the scan is inconclusive.</summary>
     public static FirstFix? Find(Assessment assessment)
     {
         if (assessment.Basis == AnswerBasis.TooLittle || assessment.FirstAdvice is not var (targetId, advice))

@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>The result of a scan in one sentence. Every output takes its counts from here.</summary>
+/// <summary>Summarizes a scan in one sentence. All reports take their counts from this class.</summary>
 internal sealed class Headline
 {
     private readonly Assessment _assessment;
@@ -15,7 +15,7 @@ internal sealed class Headline
         );
     }
 
-    /// <summary>The errors and warnings that nobody has accepted, the most urgent first.</summary>
+    /// <summary>The errors and warnings that are not accepted, the most urgent first.</summary>
     public ImmutableArray<Finding> Findings { get; }
 
     /// <summary>The number of <see cref="Findings"/> that report a single point of failure.</summary>
@@ -24,11 +24,14 @@ internal sealed class Headline
     /// <summary>The number of components that are single points of failure if an unknown value is unfavorable.</summary>
     public int PossibleSpofs { get; }
 
-    /// <summary>True when the deployment was analyzed, everything is known, and no single point of failure is even possible.</summary>
+    /// <summary>True if the deployment was analyzed with full coverage and has no certain or possible SPOF.</summary>
     public bool IsAllClear =>
         _assessment.Basis == AnswerBasis.Deployment && Spofs + PossibleSpofs == 0 && !(_assessment.System.Coverage.Share < 1);
 
-    /// <summary>Returns true for an error or warning about one component or domain whose failure takes services down or blocks their startup.</summary>
+    /// <summary>
+    /// Returns true for an error or warning about one component or domain whose failure takes services down or blocks their
+    /// startup.
+    /// </summary>
     public static bool IsSpof(Finding finding) =>
         finding
             is {
@@ -49,7 +52,9 @@ internal sealed class Headline
                 .Select(g => Phrases.Count(g.Count(), SarifText.LevelOf(g.Key), SarifText.LevelOf(g.Key) + "s"))
         );
 
-    /// <summary>Returns the result in lower case and without a period, such as "12 single points of failure, 1 possible".</summary>
+    /// <summary>
+    /// Returns the result in lower case and without a period, such as "12 single points of failure, 1 possible".
+    /// </summary>
     public override string ToString()
     {
         var parts = new List<string>();

@@ -17,7 +17,7 @@ internal static class ImpactText
             _ => $"{service.Name}: {Phrases.List([.. service.Routes, .. service.Jobs], most)}",
         };
 
-    /// <summary>Returns what the failure does, such as "Takes down" or "Blocks the startup of".</summary>
+    /// <summary>Returns the phrase for the effect of the failure, such as "Takes down" or "Blocks the startup of".</summary>
     public static string GetVerb(Finding finding) =>
         finding switch
         {
@@ -46,7 +46,7 @@ internal static class ImpactText
         return others.Length == 0 ? null : $"{GetVerb(finding)} {ServiceImpact.Describe(others, most)}{unit}.";
     }
 
-    /// <summary>Returns a title that stands alone, such as "Single point of failure: orders-db takes down orders".</summary>
+    /// <summary>Returns a self-contained title, such as "Single point of failure: orders-db takes down orders".</summary>
     public static string GetTitle(Finding finding)
     {
         if (!finding.StopsAlone)

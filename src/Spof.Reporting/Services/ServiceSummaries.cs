@@ -2,7 +2,7 @@ using Spof.Analysis;
 
 namespace Spof.Reporting;
 
-/// <summary>Summarizes each service of a target: the dependencies that are not known to be redundant, and what is unknown.</summary>
+/// <summary>Summarizes each service of a target by its non-redundant dependencies and its unknown values.</summary>
 internal sealed class ServiceSummaries
 {
     private readonly Assessment _assessment;
@@ -85,7 +85,7 @@ internal sealed class ServiceSummaries
         string[] unknowns = [.. FindUnknowns(service)];
         if (clauses.Count == 0 && unknowns.Length == 0)
         {
-            // This service may be the unknown caller of a component, so it gets no all-clear.
+            // This service may be the unknown caller of an unreached component, so it is not reported as redundant.
             unknowns =
             [
                 .. _target
@@ -118,7 +118,9 @@ internal sealed class ServiceSummaries
         }
     }
 
-    /// <summary>Returns what all routes require, then what only some routes require, then what only the jobs require.</summary>
+    /// <summary>
+    /// Describes the hard dependencies of all routes, then those of only some routes, then those of only the jobs.
+    /// </summary>
     private List<SummaryClause> DescribeRequired(
         Service service,
         (ServiceRoute Route, ImmutableArray<RouteDependency> Dependencies)[] routes
@@ -159,7 +161,9 @@ internal sealed class ServiceSummaries
         return clauses;
     }
 
-    /// <summary>Returns the risks that are no dependency: its own instances, the gateway in front of it, and its host or zone.</summary>
+    /// <summary>
+    /// Describes the risks other than dependencies: the service's instances, its gateway, and its host or zone.
+    /// </summary>
     private List<SummaryClause> DescribeOwnRisks(Service service)
     {
         var clauses = new List<SummaryClause>();
@@ -235,7 +239,9 @@ internal sealed class ServiceSummaries
         || _findingsByNode.Contains(id)
         || _components[id] is { Kind: ComponentKind.ThirdParty } or { CanFail: true, Instances.Min: null or 1 };
 
-    /// <summary>Returns the names of the dependencies that are not known to be redundant, in the order of their findings.</summary>
+    /// <summary>
+    /// Returns the names of the dependencies that are not known to be redundant, in the order of their findings.
+    /// </summary>
     private string[] GetNames(IEnumerable<RouteDependency> dependencies) =>
         [
             .. dependencies

@@ -1,15 +1,15 @@
 namespace Spof.Reporting;
 
-/// <summary>What is known about the single points of failure of a service.</summary>
+/// <summary>Specifies whether a service is affected by single points of failure.</summary>
 internal enum ServiceHealth
 {
-    /// <summary>It has none, and all its calls are resolved.</summary>
+    /// <summary>The service has no single point of failure, and all its calls are resolved.</summary>
     Redundant,
 
-    /// <summary>None is confirmed, but something is unknown.</summary>
+    /// <summary>No single point of failure is confirmed, but some values are unknown.</summary>
     Unknown,
 
-    /// <summary>An error or warning affects it.</summary>
+    /// <summary>An error or warning affects the service.</summary>
     AtRisk,
 }
 
@@ -21,9 +21,9 @@ internal sealed record SummaryClause(string Label, IReadOnlyList<string> Names)
 
 /// <summary>One row of the table of services, which the terminal and the HTML report share.</summary>
 /// <param name="Service">The service.</param>
-/// <param name="Size">Its size or kind, such as "9 routes", "1 job" or "gateway".</param>
-/// <param name="Health">What is known about its single points of failure.</param>
-/// <param name="Clauses">Its dependencies, the most important first; at least one.</param>
+/// <param name="Size">The size or kind of the service, such as "9 routes", "1 job" or "gateway".</param>
+/// <param name="Health">Whether single points of failure affect the service.</param>
+/// <param name="Clauses">The descriptions of its dependencies, the most important first. There is at least one.</param>
 internal sealed record ServiceSummary(Service Service, string Size, ServiceHealth Health, IReadOnlyList<SummaryClause> Clauses)
 {
     private const int MostNames = 6;

@@ -9,7 +9,9 @@ internal sealed record ServiceEstimate(string Name, EntryPoint EntryPoint, Entry
 /// <summary>Reduces the estimates of all entry points to one for each service.</summary>
 internal static class WorstEstimates
 {
-    /// <summary>Returns one estimate for each service, in the order of the entry points. An unknown estimate counts as the worst.</summary>
+    /// <summary>
+    /// Returns one estimate for each service, in the order of the entry points. An unknown estimate counts as the worst.
+    /// </summary>
     public static ServiceEstimate[] Find(DeploymentTarget target, AvailabilityAssessment availability)
     {
         var services = new ServiceMap(target);

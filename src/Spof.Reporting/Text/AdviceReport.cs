@@ -2,12 +2,12 @@ using System.Globalization;
 
 namespace Spof.Reporting;
 
-/// <summary>What could be changed in a target, in the order in which to do it.</summary>
-/// <param name="output">Where it is written.</param>
+/// <summary>Writes the output of <c>spof advise</c>: the recommended changes to a target, in order of priority.</summary>
+/// <param name="output">The writer to write to.</param>
 /// <param name="target">The target.</param>
-/// <param name="unit">Unit of the prices, in words.</param>
-/// <param name="commands">The commands that it names.</param>
-/// <param name="screen">Where it is shown.</param>
+/// <param name="unit">The name of the unit of the costs.</param>
+/// <param name="commands">The builder of the suggested follow-up commands.</param>
+/// <param name="screen">The width and color support of the terminal.</param>
 public sealed class AdviceReport(TextWriter output, DeploymentTarget target, string unit, NextCommands commands, Screen screen)
 {
     private readonly Dictionary<string, string> _names = NamedNode
@@ -16,9 +16,10 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
         .ToDictionary(n => n.Id, n => n.Name, StringComparer.Ordinal);
     private readonly EffectText _effects = new(target);
 
+    /// <summary>Writes the recommended changes, followed by the plan if there is one.</summary>
     /// <param name="advice">All changes, best first.</param>
-    /// <param name="most">How many are listed.</param>
-    /// <param name="plan">Which ones to make with a budget; null when none was asked for.</param>
+    /// <param name="most">The maximum number of changes to list.</param>
+    /// <param name="plan">The changes to make within a budget; null if no budget was specified.</param>
     public void Write(IReadOnlyCollection<Advice> advice, int most, AdvicePlan? plan)
     {
         if (advice.Count == 0)
@@ -62,7 +63,7 @@ public sealed class AdviceReport(TextWriter output, DeploymentTarget target, str
         }
     }
 
-    /// <summary>The name, unless another node has the same one.</summary>
+    /// <summary>Returns the name of the node to change, or its ID if the name is ambiguous.</summary>
     private string NameOf(Advice advice) =>
         _names.GetValueOrDefault(advice.NodeId) is { } name && _names.Values.Count(n => n == name) == 1 ? name : advice.NodeId;
 

@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>The estimated availability of each entry point, and in detail the figures that it rests on.</summary>
+/// <summary>Writes the estimated availability of each service. Detailed output also lists the underlying figures.</summary>
 internal sealed class AvailabilityTable(TextWriter output, Assessment assessment, TextDetail detail, NextCommands commands)
 {
     private const int EntryPointsShown = 10;
@@ -47,7 +47,7 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
         output.WriteLine();
     }
 
-    /// <summary>In detail reading and writing, where they differ; else the one that is worse.</summary>
+    /// <summary>Selects the worse of the read and write estimates. Detailed output gets both if they differ.</summary>
     private static IEnumerable<(EntryPointAvailability Estimate, bool IsOneOfTwo)> Rows(
         EntryPointAvailability[] modes,
         bool isDetailed
@@ -75,7 +75,7 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
 
         if (percent >= 100)
         {
-            // Nothing is always up: then what answers was not found.
+            // No real service is always up, so 100% means that its components were not found.
             output.WriteLine($"  {name, -NameWidth} not computed: none of its dependencies is known");
             return;
         }
@@ -86,14 +86,10 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
             ? $"({Words.Percent(estimate.LowestPercent ?? 0)} to {Words.Percent(estimate.HighestPercent ?? 100)})"
             : "";
         var downtime = $"down {Downtime.Text(EntryPointAvailability.MinutesPerYear(percent), estimate.IsStated)} a year";
-        var goal = service.EntryPoint.TargetOf(estimate.Mode) is { } wanted
-            ? $"; SLO {Words.Percent(wanted)}%{(percent < wanted ? " missed" : "")}"
-            : "";
+        var goal = DescribeSlo(service.EntryPoint.TargetOf(estimate.Mode), percent);
         var largest = !isDetailed && !estimate.Shares.IsEmpty ? $", mostly {NameOf(target, estimate.Shares[0])}" : "";
-        var numbers =
-            isDetailed ? $"{percents, 9}  {range, -18}  "
-            : percents.Length > 0 ? percents + ", "
-            : "";
+        var shortNumbers = percents.Length > 0 ? percents + ", " : "";
+        var numbers = isDetailed ? $"{percents, 9}  {range, -18}  " : shortNumbers;
         output.WriteLine($"  {name, -NameWidth} {numbers}{downtime}{largest}{goal}");
         if (!isDetailed)
         {
@@ -115,14 +111,27 @@ internal sealed class AvailabilityTable(TextWriter output, Assessment assessment
         }
     }
 
-    /// <summary>Such as "orders-db", "zone a", or "host of orders" for one that no input names.</summary>
+    private static string DescribeSlo(double? sloPercent, double estimatedPercent)
+    {
+        if (sloPercent is not { } slo)
+        {
+            return "";
+        }
+
+        return $"; SLO {Words.Percent(slo)}%{(estimatedPercent < slo ? " missed" : "")}";
+    }
+
+    /// <summary>Returns a name such as "orders-db" or "zone a", or "host of orders" for a domain that no input names.</summary>
     private static string NameOf(DeploymentTarget target, AvailabilityShare share)
     {
         var component = target.Components.FirstOrDefault(c => c.Id == share.NodeId)?.Name;
         var name = component ?? target.Domains.FirstOrDefault(d => d.Id == share.NodeId)?.Name ?? share.NodeId;
-        return share.Class is FailureClass.Instance or FailureClass.ThirdParty
-            ? name
-            : $"{Words.Describe(share.Class)} {(component is null ? "" : "of ")}{name}";
+        if (share.Class is FailureClass.Instance or FailureClass.ThirdParty)
+        {
+            return name;
+        }
+
+        return $"{Words.Describe(share.Class)} {(component is null ? "" : "of ")}{name}";
     }
 
     private void WriteFigures(AvailabilityAssessment answer)

@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>The N-1 table: how full the rest is after one instance, one host or one zone is lost.</summary>
+/// <summary>Writes the N-1 table: the utilization of the remaining instances after one instance, host or zone fails.</summary>
 internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, CapacityAssessment capacity)
 {
     private const int NameWidth = 20;
@@ -11,10 +11,10 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
         StringComparer.Ordinal
     );
 
-    /// <param name="withUnknown">True to list the groups whose load is not known, and the reason behind each unknown verdict.</param>
+    /// <summary>Writes the table. <paramref name="withUnknown"/> adds the groups with an unknown load, and the reasons.</summary>
     public void Write(bool withUnknown)
     {
-        // Where one instance is all there is, the findings say what its loss does.
+        // Groups with no instance left are skipped, because the findings already describe their failure.
         var known = capacity.Groups.Where(g => g.Verdict is not null and not LoadVerdict.NoneLeft).ToArray();
         if (known.Length > 0)
         {
@@ -56,14 +56,17 @@ internal sealed class CapacityTable(TextWriter output, DeploymentTarget target, 
         }
 
         string After(FailureClass lost) =>
-            group.Losses.FirstOrDefault(l => l.Class == lost) is not { } loss ? "?"
-            : loss.Utilisation is { } utilisation ? Percent(utilisation)
-            : "none";
+            group.Losses.FirstOrDefault(l => l.Class == lost) switch
+            {
+                null => "?",
+                { Utilisation: { } utilization } => Percent(utilization),
+                _ => "none",
+            };
     }
 
     private string Name(GroupLoad group) => SafeText.MakeSafe(_names.GetValueOrDefault(group.ComponentId, group.ComponentId));
 
-    // Rounded to the unfavourable side, so that 100.2 % does not read as 100 %.
+    // Rounds up, so that 100.2% is not shown as 100%.
     internal static string Percent(decimal share) => $"{Math.Ceiling(share * 100):0}%";
 
     private static string Signed(decimal share) => $"{Math.Floor(share * 100):+0;-0;0}%";

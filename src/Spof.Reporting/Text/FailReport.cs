@@ -2,11 +2,11 @@ using Spof.Analysis;
 
 namespace Spof.Reporting;
 
-/// <summary>The answer of <c>spof fail</c> for one target: one line for each service and state.</summary>
-/// <param name="output">Takes the text.</param>
+/// <summary>Writes the result of <c>spof fail</c> for one target, with one line for each service and state.</summary>
+/// <param name="output">The writer to write to.</param>
 /// <param name="target">The target.</param>
 /// <param name="result">The simulated failure.</param>
-/// <param name="screen">Where it is shown.</param>
+/// <param name="screen">The width and color support of the terminal.</param>
 /// <param name="ownership">In a merged system, the owners of the components; otherwise null.</param>
 public sealed class FailReport(
     TextWriter output,
@@ -22,7 +22,7 @@ public sealed class FailReport(
     private readonly ServiceMap _services = new(target);
     private readonly ILookup<string, Component> _components = target.Components.ToLookup(c => c.Id, StringComparer.Ordinal);
 
-    /// <summary>True to name the target, because the answer covers several or a development target.</summary>
+    /// <summary>True to write the target's ID, as is needed for several targets or for a development target.</summary>
     public bool ShowsTarget { get; init; }
 
     public void Write()
@@ -105,8 +105,9 @@ public sealed class FailReport(
         if (!backends.Contains(null))
         {
             var isComplete = service.Routes.Count(route => backends.Contains(route.Backend)) == routes.Length;
+            var quantifier = isComplete ? "" : "some ";
             return isComplete || backends.Length > 1
-                ? $"{(isComplete ? "" : "some ")}routes to {Phrases.List(backends!, most)}"
+                ? $"{quantifier}routes to {Phrases.List(backends!, most)}"
                 : $"{Phrases.List(routes.Select(route => route.Name), most)} of {backends[0]}";
         }
 
@@ -202,14 +203,14 @@ public sealed class FailReport(
     }
 
     private void WriteOverloads() =>
-        WriteSection(
-            "Overloaded, in this order",
-            from step in result.Overloads
-            let overload = step.Overload
-            let moved = overload.From.IsEmpty ? "" : $", including the load of {string.Join(", ", overload.From.Select(GetName))}"
-            let condition = step.Verdict == Verdict.Certain ? "" : " (if it runs at the target of its autoscaler)"
-            select $"{GetName(overload.ComponentId)}: {CapacityTable.Percent(overload.Utilisation)} on {Phrases.Count(overload.Instances, "instance", "instances")}{moved}{condition}"
-        );
+        WriteSection("Overloaded, in this order", result.Overloads.Select(step => DescribeOverload(step.Overload, step.Verdict)));
+
+    private string DescribeOverload(Overload overload, Verdict verdict)
+    {
+        var moved = overload.From.IsEmpty ? "" : $", including the load of {string.Join(", ", overload.From.Select(GetName))}";
+        var condition = verdict == Verdict.Certain ? "" : " (if it runs at the target of its autoscaler)";
+        return $"{GetName(overload.ComponentId)}: {CapacityTable.Percent(overload.Utilisation)} on {Phrases.Count(overload.Instances, "instance", "instances")}{moved}{condition}";
+    }
 
     private void WriteSection(string heading, IEnumerable<string> lines)
     {
@@ -222,10 +223,15 @@ public sealed class FailReport(
         }
     }
 
-    private string DescribeFailed(string id) =>
-        result.Partly.FirstOrDefault(p => p.ComponentId == id) is { } part
-            ? $"{part.Lost} of {(part.Instances.IsUnknown ? "the" : part.Instances)} instances of {GetName(id)}"
-            : GetName(id);
+    private string DescribeFailed(string id)
+    {
+        if (result.Partly.FirstOrDefault(p => p.ComponentId == id) is not { } part)
+        {
+            return GetName(id);
+        }
+
+        return $"{part.Lost} of {(part.Instances.IsUnknown ? "the" : part.Instances)} instances of {GetName(id)}";
+    }
 
     private string GetOwner(string id) =>
         _components[id].FirstOrDefault() is { } component ? Words.Whose(ownership?.OfComponent(component)) : "";

@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>The errors and warnings on the first screen: what it is, where to change it, what it takes down, and the fix.</summary>
+/// <summary>Formats the errors and warnings of the scan summary, each with its location, impact and fix.</summary>
 internal sealed class FindingList
 {
     private const string Indent = "    ";
@@ -13,9 +13,10 @@ internal sealed class FindingList
     private readonly ILookup<string, string?> _targetsByName;
     private readonly Dictionary<(string? Target, string Id), Component> _components;
 
-    /// <param name="assessment">The result.</param>
+    /// <summary>Initializes the list.</summary>
+    /// <param name="assessment">The analysis result.</param>
     /// <param name="findings">The findings to list, the most urgent first.</param>
-    /// <param name="screen">Where they are shown.</param>
+    /// <param name="screen">The width and color support of the terminal.</param>
     public FindingList(Assessment assessment, IReadOnlyList<Finding> findings, Screen screen)
     {
         _screen = screen;
@@ -28,7 +29,7 @@ internal sealed class FindingList
             .ToDictionary(c => c.Key, c => c.Component);
     }
 
-    /// <summary>Returns the list in at most so many lines. A last line counts and names the findings that do not fit.</summary>
+    /// <summary>Returns at most <paramref name="mostLines"/> lines. The last line names the findings that do not fit.</summary>
     public List<string> Format(int mostLines)
     {
         var candidates = _findings.Take(mostLines / 2).ToArray();
@@ -61,7 +62,9 @@ internal sealed class FindingList
         return lines;
     }
 
-    /// <summary>A path is never shortened. It moves to a line of its own when it does not fit.</summary>
+    /// <summary>
+    /// Formats the title line of a finding. The path is never shortened; it gets its own line if it does not fit.
+    /// </summary>
     private string[] FormatTitle(Finding finding, int nameWidth, int kindWidth)
     {
         var mark = finding switch

@@ -1,10 +1,12 @@
 namespace Spof.Reporting;
 
-/// <summary>One finding in full: the problem, the services that it affects, the evidence, the fix, and how to accept it.</summary>
-/// <param name="output">Takes the text.</param>
-/// <param name="assessment">The result.</param>
-/// <param name="finding">One of its findings.</param>
-/// <param name="screen">Where it is shown.</param>
+/// <summary>
+/// Writes one finding in full: the problem, the affected services, the evidence, the fix, and how to accept it.
+/// </summary>
+/// <param name="output">The writer to write to.</param>
+/// <param name="assessment">The analysis result.</param>
+/// <param name="finding">The finding to write.</param>
+/// <param name="screen">The width and color support of the terminal.</param>
 public sealed class FindingReport(TextWriter output, Assessment assessment, Finding finding, Screen screen)
 {
     private const int MostRoutes = 20;

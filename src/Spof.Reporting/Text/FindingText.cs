@@ -1,12 +1,14 @@
 namespace Spof.Reporting;
 
-/// <summary>A finding in the list of a text report.</summary>
+/// <summary>Writes one finding in the list of a text report.</summary>
 internal sealed class FindingText(TextWriter output, Assessment assessment, NextCommands commands)
 {
     private const int HeadWidth = 80;
     private const int MostServices = 10;
 
-    /// <summary>Lines shown of what lies in a domain, deciding ones first; <c>spof.json</c> and <c>spof explain</c> hold all.</summary>
+    /// <summary>
+    /// The maximum evidence lines for a failure domain. <c>spof.json</c> and <c>spof explain</c> have all of them.
+    /// </summary>
     private const int LinesOfDomain = 5;
 
     private readonly Dictionary<(string? Target, string Id), Component> _components = assessment
@@ -20,16 +22,13 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
 
     private readonly FixEffects _effects = new(assessment);
 
-    /// <summary>In full: what stops, the chain that shows it, how to fix it and how to accept it.</summary>
+    /// <summary>Writes a finding with its impact, its evidence, its fix and the command that accepts it.</summary>
     public void Write(Finding finding)
     {
         var component = _components.GetValueOrDefault((finding.TargetId, finding.NodeId));
-        var what =
-            component is not null ? Words.Describe(component)
-            : finding.Class is { } failureClass ? Words.Describe(failureClass)
-            : "";
+        var kind = DescribeKind(finding, component);
         var head =
-            $"{Words.Describe(finding.Level), -5}  {SafeText.MakeSafe(finding.NodeName)}{(what.Length > 0 ? $"  ({what})" : "")}{Where(finding)}";
+            $"{Words.Describe(finding.Level), -5}  {SafeText.MakeSafe(finding.NodeName)}{(kind.Length > 0 ? $"  ({kind})" : "")}{Where(finding)}";
         output.WriteLine(head + new string(' ', Math.Max(2, HeadWidth - head.Length - finding.RuleId.Length)) + finding.RuleId);
         output.WriteWrapped("", finding.Message);
         if (finding is { IsAboutFailure: true, Services: [_, _, ..] or [{ IsWhole: false }] })
@@ -84,6 +83,16 @@ internal sealed class FindingText(TextWriter output, Assessment assessment, Next
         output.WriteLine($"{WrappedText.Indent}accept    {Words.HowToAccept(finding, assessment.System)}");
         output.WriteLine($"{WrappedText.Indent}          {SafeText.MakeSafe(commands.Explain(finding.Fingerprint[..8]))}");
         output.WriteLine();
+    }
+
+    private static string DescribeKind(Finding finding, Component? component)
+    {
+        if (component is not null)
+        {
+            return Words.Describe(component);
+        }
+
+        return finding.Class is { } failureClass ? Words.Describe(failureClass) : "";
     }
 
     private string Where(Finding finding) => _hasSeveralTargets ? "  in " + SafeText.MakeSafe(finding.TargetId ?? "code") : "";

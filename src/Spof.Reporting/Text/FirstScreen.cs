@@ -1,16 +1,16 @@
 namespace Spof.Reporting;
 
 /// <summary>
-/// The result of a scan on one screen: the headline, the services, the most urgent findings, the first fix and the next commands.
-/// What does not fit is counted, never cut.
+/// Writes a scan summary that fits on one screen: the headline, the services, the most urgent findings, the top recommendation
+/// and the follow-up commands. Items that do not fit are counted instead of truncated.
 /// </summary>
-/// <param name="output">Takes the text.</param>
-/// <param name="assessment">The result.</param>
-/// <param name="screen">Where it is shown.</param>
-/// <param name="commands">The commands that it names.</param>
+/// <param name="output">The writer to write to.</param>
+/// <param name="assessment">The analysis result.</param>
+/// <param name="screen">The width and color support of the terminal.</param>
+/// <param name="commands">The builder of the suggested follow-up commands.</param>
 public sealed class FirstScreen(TextWriter output, Assessment assessment, Screen screen, NextCommands commands)
 {
-    /// <summary>The height of the screen. The line of the gate follows it, which makes 25.</summary>
+    /// <summary>The maximum number of rows. The quality gate's line follows them, for a total of 25.</summary>
     private const int Height = 24;
 
     private const int MostGapLines = 3;
@@ -24,7 +24,7 @@ public sealed class FirstScreen(TextWriter output, Assessment assessment, Screen
         var header = FormatHeader(services.Count);
         var footer = FormatFooter(findings);
 
-        // The findings get the room that the shortest table of services leaves; the services then get what is left.
+        // Reserve a minimal service table, give the findings the remaining rows, then let the services use any unused rows.
         var room = Height - screen.CountRows(header) - screen.CountRows(footer) - 1;
         var reserved = services.Count == 0 ? 0 : Math.Min(services.Count, Math.Min(FewestServiceLines, room / 3)) + 1;
         var findingLines = new FindingList(assessment, findings, screen).Format(Math.Max(1, room - reserved - 1));
@@ -46,7 +46,7 @@ public sealed class FirstScreen(TextWriter output, Assessment assessment, Screen
         var lines = header.FormatTitle(serviceCount);
         var titleLines = lines.Count;
 
-        // A statement in spof.yml that does not apply changes the result, so it comes before the gaps.
+        // A setting in spof.yml that has no effect changes the result, so it comes before the gaps.
         var remarks = assessment
             .System.Remarks.Select(remark => $"{(remark.IsError ? "! " : "")}{remark.At}: {remark.Text}")
             .ToArray();
@@ -67,13 +67,13 @@ public sealed class FirstScreen(TextWriter output, Assessment assessment, Screen
             lines.Add($"spof doctor lists {Phrases.Count(hidden, "more gap", "more gaps")}");
         }
 
-        // The first sentence names the other targets; the second compares a variant, and is the first to give way.
+        // The first sentence names the other targets. The second compares a variant and is dropped if the header is full.
         var alternatives = header.DescribeAlternatives().Select(Wrap).ToArray();
         lines.InsertRange(titleLines, alternatives.Take(lines.Count < MostHeaderLines ? 2 : 1).SelectMany(wrapped => wrapped));
         return lines;
     }
 
-    /// <summary>Adds the first sentence, and more while they stay within <see cref="MostGapLines"/>; returns how many it added.</summary>
+    /// <summary>Adds at least one sentence, and more up to <see cref="MostGapLines"/> lines. Returns the number added.</summary>
     private int AddWhileRoom(List<string> lines, string[] sentences)
     {
         var limit = lines.Count + MostGapLines;

@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>What the best change that removes a finding does, as it was tried out on the model.</summary>
+/// <summary>Describes the simulated effect of the best change that resolves a finding.</summary>
 internal sealed class FixEffects(Assessment assessment)
 {
     private readonly Dictionary<(string? Target, string Id), Advice> _advice = assessment
@@ -13,7 +13,7 @@ internal sealed class FixEffects(Assessment assessment)
         .ToDictionary(t => t.Id, t => new Lazy<EffectText>(() => new(t)), StringComparer.Ordinal);
 
     /// <summary>
-    /// Such as "about 40 minutes a year for checkout (standby:orders-db)"; null where no change was tried out.
+    /// Returns a text such as "about 40 minutes a year for checkout (standby:orders-db)", or null if no change was simulated.
     /// </summary>
     public string? EffectOfFix(Finding finding)
     {

@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>How many sets of losses stop each entry point, by their size, where more than pairs were asked for.</summary>
+/// <summary>Writes the number of minimal cut sets of each entry point by order, if orders above two were requested.</summary>
 internal sealed class HigherOrderTable(TextWriter output, Assessment assessment)
 {
     private const int NameWidth = 32;
@@ -8,18 +8,17 @@ internal sealed class HigherOrderTable(TextWriter output, Assessment assessment)
 
     public void Write()
     {
-        foreach (
-            var (target, answers) in assessment.System.JudgedTargets.Join(
-                assessment.Targets,
-                t => t.Id,
-                a => a.TargetId,
-                (t, a) => (t, a.HigherOrders)
-            )
-        )
+        var cutSetsByTarget = assessment.System.JudgedTargets.Join(
+            assessment.Targets,
+            t => t.Id,
+            a => a.TargetId,
+            (t, a) => (t, a.HigherOrders)
+        );
+        foreach (var (target, cutSets) in cutSetsByTarget)
         {
-            if (!answers.IsEmpty)
+            if (!cutSets.IsEmpty)
             {
-                Write(target, answers);
+                Write(target, cutSets);
             }
         }
     }

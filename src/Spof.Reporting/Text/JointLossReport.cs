@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>What stops with each failure domain, third party and shared part: one line for each that stops or may stop something.</summary>
+/// <summary>Writes the blast radius of each failure domain, third party and shared resource that can cause an outage.</summary>
 internal sealed class JointLossReport(TextWriter output, DeploymentTarget target)
 {
     private const int RowsOfCause = 8;
@@ -25,7 +25,7 @@ internal sealed class JointLossReport(TextWriter output, DeploymentTarget target
 
     private IEnumerable<(JointCause Cause, string Text)> RowsOf(IGrouping<JointCause, JointLoss> cause)
     {
-        // A bad image that only one component runs is that component's own affair.
+        // A bad deployment that affects only one component is not a common cause.
         var harmful = cause
             .Where(l =>
                 (!l.Stops.IsEmpty || !l.MayStop.IsEmpty) && (cause.Key != JointCause.BadDeployment || l.TakesDown.Length > 1)

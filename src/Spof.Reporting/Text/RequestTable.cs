@@ -2,14 +2,14 @@ using System.Globalization;
 
 namespace Spof.Reporting;
 
-/// <summary>One line for each entry point: how often its requests repeat what fails, and whether waiting ends from the inside to the outside.</summary>
+/// <summary>Writes the retry amplification of each service, and whether inner timeouts expire before outer ones.</summary>
 internal sealed class RequestTable(TextWriter output, Assessment assessment)
 {
     private const int NameWidth = 22;
     private const int CallsWidth = 24;
     private const int LimitsWidth = 14;
 
-    /// <param name="isFull">True for all entry points of which something is known, false for those that have a problem.</param>
+    /// <summary>Writes the services that have a problem or, with <paramref name="isFull"/>, all that have any data.</summary>
     public void Write(bool isFull)
     {
         var isFirst = true;
@@ -57,10 +57,12 @@ internal sealed class RequestTable(TextWriter output, Assessment assessment)
             : "1 each";
 
     private static string LimitsOf(RequestAssessment request) =>
-        !request.Unlimited.IsEmpty ? $"{request.Unlimited.Length} missing"
-        : !request.Late.IsEmpty ? $"{request.Late.Length} out of order"
-        : request.HopsTimed == request.Hops ? "in order"
-        : $"{request.HopsTimed} of {request.Hops} known";
+        request switch
+        {
+            { Unlimited.IsEmpty: false } => $"{request.Unlimited.Length} missing",
+            { Late.IsEmpty: false } => $"{request.Late.Length} out of order",
+            _ => request.HopsTimed == request.Hops ? "in order" : $"{request.HopsTimed} of {request.Hops} known",
+        };
 
     private static string BreakersOf(RequestAssessment request) =>
         request.HopsRepeated == 0 ? "no retries" : $"{request.HopsBroken} of {request.HopsRepeated}";

@@ -1,40 +1,17 @@
 namespace Spof.Reporting;
 
-/// <summary>The risks that somebody took, those that end first at the top, and those that other scanners are told to pass over.</summary>
+/// <summary>Lists the accepted risks by expiry date, followed by the findings that are suppressed in other scanners.</summary>
 public sealed class RiskList
 {
     internal static readonly string[] Head = ["what", "rule", "owner", "until", "state", "reason", "where"];
 
-    /// <param name="findings">With or without an acceptance.</param>
+    /// <summary>Initializes the list. Findings that are neither accepted nor suppressed elsewhere are ignored.</summary>
     public RiskList(IEnumerable<Finding> findings) =>
         Rows = [
             .. from finding in findings
-            let taken = finding.Acceptance
-            where taken is not null || finding.AcceptedElsewhere is not null
-            orderby taken?.Until ?? DateOnly.MaxValue
-            select taken is null
-                ? new[]
-                {
-                    finding.NodeName,
-                    finding.RuleId,
-                    "",
-                    "",
-                    "accepted elsewhere",
-                    $"as {finding.AcceptedElsewhere!.Check}; this does not accept the finding",
-                    $"{finding.AcceptedElsewhere.At}",
-                }
-                :
-                [
-                    finding.NodeName,
-                    finding.RuleId,
-                    taken.Owner,
-                    $"{taken.Until:O}",
-                    !finding.IsAccepted ? "expired"
-                    : taken.EndsSoon ? "expires soon"
-                    : "accepted",
-                    $"{taken.Reason} {taken.Ticket}".Trim(),
-                    $"{taken.At}",
-                ],
+            where finding.Acceptance is not null || finding.AcceptedElsewhere is not null
+            orderby finding.Acceptance?.Until ?? DateOnly.MaxValue
+            select CreateRow(finding),
         ];
 
     internal string[][] Rows { get; }
@@ -43,14 +20,13 @@ public sealed class RiskList
     {
         string[][] lines = [.. Rows.Prepend(Head).Select(row => Array.ConvertAll(row, cell => SafeText.MakeSafe(cell)))];
         int[] widths = [.. Head.Select((_, column) => lines.Max(line => line[column].Length))];
-        foreach (
-            var line in Rows.Length == 0
-                ?
-                [
-                    ["No accepted risk to list."],
-                ]
-                : lines
-        )
+        if (Rows.Length == 0)
+        {
+            output.WriteLine("No accepted risk to list.");
+            return;
+        }
+
+        foreach (var line in lines)
         {
             output.WriteLine(string.Join("  ", line.Zip(widths, (cell, width) => cell.PadRight(width))).TrimEnd());
         }
@@ -60,4 +36,38 @@ public sealed class RiskList
         output.Write(Markdown.Table(Head, Rows.Select(row => Array.ConvertAll(row, Markdown.Escape))));
 
     public void WriteCsv(TextWriter output) => Array.ForEach([Head, .. Rows], row => output.WriteRow(row));
+
+    private static string[] CreateRow(Finding finding)
+    {
+        if (finding.Acceptance is not { } acceptance)
+        {
+            return
+            [
+                finding.NodeName,
+                finding.RuleId,
+                "",
+                "",
+                "accepted elsewhere",
+                $"as {finding.AcceptedElsewhere!.Check}; this does not accept the finding",
+                $"{finding.AcceptedElsewhere.At}",
+            ];
+        }
+
+        var state = (finding.IsAccepted, acceptance.EndsSoon) switch
+        {
+            (false, _) => "expired",
+            (true, true) => "expires soon",
+            (true, false) => "accepted",
+        };
+        return
+        [
+            finding.NodeName,
+            finding.RuleId,
+            acceptance.Owner,
+            $"{acceptance.Until:O}",
+            state,
+            $"{acceptance.Reason} {acceptance.Ticket}".Trim(),
+            $"{acceptance.At}",
+        ];
+    }
 }

@@ -3,16 +3,18 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Reporting;
 
-/// <summary>Scanned text is untrusted: nothing in it may steer a terminal or the log of a pipeline, break a line or hide in a name.</summary>
+/// <summary>Sanitizes scanned text so that it cannot control a terminal or CI log, break a line, or hide characters.</summary>
 public static partial class SafeText
 {
-    /// <summary>Every sign without a shape, line breaks among them, becomes '·'; long text is cut with an ellipsis.</summary>
+    /// <summary>
+    /// Replaces invisible characters, including line breaks, with '·', and truncates long text with an ellipsis.
+    /// </summary>
     public static string MakeSafe(string text, int maxLength = 200)
     {
         var cut = text;
         if (text.Length > maxLength)
         {
-            // Not through the middle of a sign that takes two characters.
+            // Do not split a surrogate pair.
             cut = text[..(maxLength - (char.IsHighSurrogate(text[maxLength - 2]) ? 2 : 1))] + "…";
         }
 
@@ -35,10 +37,10 @@ public static partial class SafeText
         return result.ToString();
     }
 
-    /// <summary>The same without the two characters that neither XML nor YAML can hold.</summary>
+    /// <summary>Applies <see cref="MakeSafe"/> and also replaces U+FFFE and U+FFFF, which XML and YAML do not allow.</summary>
     internal static string ForXml(string text) => MakeSafe(text, 2000).Replace('\uFFFE', '·').Replace('\uFFFF', '·');
 
-    /// <summary>The first sign of what GitHub Actions, Azure Pipelines and TeamCity take for a command.</summary>
+    /// <summary>Matches the first character of a logging command of GitHub Actions, Azure Pipelines or TeamCity.</summary>
     [GeneratedRegex(@"#(?=#(?i:vso|teamcity)?\[)|(?<!\S):(?=:[A-Za-z][A-Za-z-]{2,})")]
     private static partial Regex LogCommand();
 }

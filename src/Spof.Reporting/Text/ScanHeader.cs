@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>The first lines of a scan: the result, what was analyzed, and what is missing.</summary>
+/// <summary>Formats the first lines of a scan report: the result, the analyzed inputs and the gaps.</summary>
 internal sealed class ScanHeader(Assessment assessment, Screen screen, NextCommands commands)
 {
     private const int MostNames = 4;
@@ -8,7 +8,7 @@ internal sealed class ScanHeader(Assessment assessment, Screen screen, NextComma
     private readonly SystemModel _system = assessment.System;
     private readonly DeploymentTarget[] _analyzed = [.. assessment.System.JudgedTargets];
 
-    /// <summary>Returns the headline, and the line that says what was analyzed.</summary>
+    /// <summary>Returns the headline and the line that names the analyzed inputs.</summary>
     /// <param name="serviceCount">The number of services in the analyzed targets.</param>
     public List<string> FormatTitle(int serviceCount)
     {
@@ -28,7 +28,7 @@ internal sealed class ScanHeader(Assessment assessment, Screen screen, NextComma
         string Describe(int most) => $"Analyzed: {Phrases.List(sources, most)}, {size}";
     }
 
-    /// <summary>Returns what the result lacks, one sentence each and the most important first.</summary>
+    /// <summary>Returns one sentence for each gap in the result, the most important first.</summary>
     public string[] GetGaps() =>
         [
             .. DescribeRepositories(),

@@ -2,12 +2,12 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Reporting;
 
-/// <summary>Where text is shown.</summary>
-/// <param name="Width">Columns of a line.</param>
-/// <param name="HasColour">True where colours are understood and wanted. Symbols and words carry the meaning alone.</param>
+/// <summary>Describes the terminal that text is written to.</summary>
+/// <param name="Width">The line width, in columns.</param>
+/// <param name="HasColour">True if ANSI colors are supported and enabled. Output must be understandable without them.</param>
 public sealed partial record Screen(int Width, bool HasColour)
 {
-    /// <summary>A file or a pipe: the same on every machine.</summary>
+    /// <summary>The settings for a file or a pipe, which are the same on every machine.</summary>
     public static Screen None { get; } = new(100, HasColour: false);
 
     /// <summary>Returns the number of rows that the lines take. A line with a path can be wider than the screen.</summary>

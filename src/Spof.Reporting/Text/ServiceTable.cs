@@ -1,9 +1,9 @@
 namespace Spof.Reporting;
 
-/// <summary>The table of services in a terminal: name, size and dependencies.</summary>
+/// <summary>Formats the name, size and dependencies of each service as a table for the terminal.</summary>
 internal sealed class ServiceTable
 {
-    /// <summary>A longer name does not widen the column; its row is just not aligned.</summary>
+    /// <summary>The maximum width of the name column. A row with a longer name is not aligned with the others.</summary>
     private const int WidestName = 32;
 
     private const int NarrowestText = 24;
@@ -46,7 +46,7 @@ internal sealed class ServiceTable
 
     public int Count => _rows.Length;
 
-    /// <summary>Returns the table in at most so many lines. A last line counts the services that do not fit.</summary>
+    /// <summary>Returns at most <paramref name="mostLines"/> lines. The last line counts the services that do not fit.</summary>
     public List<string> Format(int mostLines)
     {
         var shown = _rows.Take(mostLines).ToArray();

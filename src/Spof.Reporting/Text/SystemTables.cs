@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>What is known of each judged target as a whole, behind its findings; ends with the change to make first.</summary>
+/// <summary>Writes the target-level tables that follow the findings, and then the top recommendation.</summary>
 internal sealed class SystemTables(TextWriter output, Assessment assessment, TextDetail detail, NextCommands commands)
 {
     public void Write()

@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>Short names of the judged targets, where there are several to tell apart: "Monolith" for "k8s:src/Monolith".</summary>
+/// <summary>Provides short, unique names for the analyzed targets, such as "Monolith" for "k8s:src/Monolith".</summary>
 internal sealed class TargetNames
 {
     private readonly Dictionary<string, string> _names;

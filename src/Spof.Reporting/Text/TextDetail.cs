@@ -1,20 +1,20 @@
 namespace Spof.Reporting;
 
-/// <summary>How much a text report shows.</summary>
+/// <summary>Specifies the verbosity of a text report.</summary>
 public enum TextDetail
 {
-    /// <summary>The first screen, and nothing when there is nothing to act on.</summary>
+    /// <summary>The one-screen summary, but only if there are open errors or warnings.</summary>
     Quiet,
 
-    /// <summary>The first screen: what stops what, and one line a finding.</summary>
+    /// <summary>The one-screen summary, with a brief entry for each finding.</summary>
     Minimal,
 
-    /// <summary>Errors and warnings with their chains, notes by number.</summary>
+    /// <summary>Errors and warnings with their evidence. Notes are only counted.</summary>
     Normal,
 
     /// <summary>Everything, with notes, accepted risks, gaps, unknowns and assumptions.</summary>
     Detailed,
 
-    /// <summary>Also every file that was read and every link that was made, with what it rests on.</summary>
+    /// <summary>The detailed output, plus every file that was read and every dependency with its evidence.</summary>
     Diagnostic,
 }

@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>The answer as a person reads it in a terminal: what was read, verdict, ranked list, coverage, next command.</summary>
+/// <summary>Writes a scan result for the terminal: the inputs, the outcome, the ranked findings and the coverage.</summary>
 public sealed class TextReport(
     TextWriter output,
     Assessment assessment,
@@ -92,7 +92,9 @@ public sealed class TextReport(
         }
     }
 
-    /// <summary>An instance without which the others cannot carry the load is one too; a domain is none.</summary>
+    /// <summary>
+    /// Returns true for a single point of failure, including an instance whose loss overloads the rest, but no domain.
+    /// </summary>
     private static bool IsSinglePoint(Finding finding) =>
         finding.RuleId is "SPOF7001" or "SPOF7006"
         || (
@@ -115,7 +117,7 @@ public sealed class TextReport(
         }
     }
 
-    /// <summary>What the user states and does not apply: shown always, because the verdict is not what it was meant to be.</summary>
+    /// <summary>Writes the settings that have no effect. They are always shown, because they change the result.</summary>
     private void WriteRemarks()
     {
         foreach (var remark in _system.Remarks)
@@ -230,10 +232,9 @@ public sealed class TextReport(
         {
             var places = same.Select(g => g.At.ToString()).ToArray();
             var (isNote, reason) = same.Key;
-            output.WriteWrapped(
-                isNote ? "note        " : "not read    ",
-                places.Length == 1 ? $"{places[0]}: {reason}" : $"{reason}, {places.Length} times: {string.Join(", ", places)}"
-            );
+            var text =
+                places.Length == 1 ? $"{places[0]}: {reason}" : $"{reason}, {places.Length} times: {string.Join(", ", places)}";
+            output.WriteWrapped(isNote ? "note        " : "not read    ", text);
         }
 
         foreach (var assumption in _system.Assumptions)

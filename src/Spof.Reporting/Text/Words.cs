@@ -3,7 +3,7 @@ using Spof.Analysis;
 
 namespace Spof.Reporting;
 
-/// <summary>The words of the model as people read them.</summary>
+/// <summary>Converts model values to display text.</summary>
 internal static class Words
 {
     public static string Describe(FindingLevel level) =>
@@ -20,7 +20,7 @@ internal static class Words
     public static string Describe(FailureClass failure) =>
         failure == FailureClass.ThirdParty ? "third party" : Describe<FailureClass>(failure);
 
-    /// <summary>A value whose name is its word.</summary>
+    /// <summary>Returns the name of an enum value in lowercase.</summary>
     public static string Describe<T>(T value)
         where T : struct, Enum => value.ToString().ToLowerInvariant();
 
@@ -44,21 +44,23 @@ internal static class Words
 
     public static string Describe(ChangeKind kind) => kind == ChangeKind.Gone ? "resolved" : Describe<ChangeKind>(kind);
 
-    /// <summary>Behind the name of a target that does not count for the gate.</summary>
+    /// <summary>Returns the suffix for the name of a development target, or an empty string for an analyzed one.</summary>
     public static string Describe(TargetRole role) => role == TargetRole.Development ? " (development, not analyzed)" : "";
 
-    /// <summary>Such as "replicas: variable 'n' has no default (main.tf:4)".</summary>
+    /// <summary>Returns a text such as "replicas: variable 'n' has no default (main.tf:4)".</summary>
     public static string Describe(Unknown unknown) =>
         $"{unknown.What}: {unknown.Reason}{(unknown.At is { } at ? $" ({at})" : "")}";
 
-    /// <summary>Such as "billing (code:Shop.Web): no component is named so; similar: k8s:shop/Service/bills (src/Web/Program.cs:12)".</summary>
+    /// <summary>
+    /// Returns the address, its caller, why it is unresolved, up to three similar components, and its location.
+    /// </summary>
     public static string Describe(UnlinkedEndpoint endpoint)
     {
         var near = endpoint.Candidates.IsEmpty ? "" : $"; similar: {Phrases.List(endpoint.Candidates, 3)}";
         return $"{endpoint.Text} ({endpoint.From}): {endpoint.Reason}{near}{(endpoint.Evidence.IsEmpty ? "" : $" ({endpoint.Evidence[^1].At})")}";
     }
 
-    /// <summary>Such as "11 projects from source, 1 project by --exact".</summary>
+    /// <summary>Returns a text such as "11 projects from source, 1 project by --exact".</summary>
     public static string Projects(LoadSummary load) =>
         string.Join(
             ", ",
@@ -67,7 +69,9 @@ internal static class Words
             )
         );
 
-    /// <summary>Manifests by their format, the commonest first, such as "Kubernetes 12, Compose 1"; empty where there are none.</summary>
+    /// <summary>
+    /// Counts the manifests by format, most common first, as in "Kubernetes 12, Compose 1"; empty if there are none.
+    /// </summary>
     public static string Formats(SystemModel system) =>
         string.Join(
             ", ",
@@ -78,22 +82,30 @@ internal static class Words
                 .Select(g => $"{g.Key} {g.Count()}")
         );
 
-    /// <summary>Such as "by team until 2027-03-31: planned (.spof/risks.yml:1)"; of one that ended, "by team, ended 2026-11-20: …".</summary>
+    /// <summary>Returns a text such as "by team until 2027-03-31: planned (.spof/risks.yml:1)".</summary>
     public static string Describe(Acceptance acceptance) =>
         $"by {acceptance.Owner}{(acceptance.State == AcceptanceState.Accepted ? " until" : ", expired")} {acceptance.Until:yyyy-MM-dd}: {acceptance.Reason} ({acceptance.At})";
 
-    /// <summary>Such as "elsewhere, as checkov:CKV_AWS_157 (main.tf:12); this does not accept the finding".</summary>
+    /// <summary>
+    /// Returns a text such as "elsewhere, as checkov:CKV_AWS_157 (main.tf:12); this does not accept the finding".
+    /// </summary>
     public static string Describe(SkippedCheck skipped) =>
         $"elsewhere, as {skipped.Check} ({skipped.At}); this does not accept the finding";
 
-    /// <summary>"accepted", "expired", and beside a baseline "known" or "new"; else null.</summary>
+    /// <summary>Returns "accepted" or "expired", or "known" or "new" if there is a baseline; otherwise null.</summary>
     public static string? StateOf(Finding finding, Assessment assessment) =>
-        finding.Acceptance is not null ? (finding.IsAccepted ? "accepted" : "expired")
-        : finding.IsInBaseline ? "known"
-        : assessment.Changes is null ? null
-        : "new";
+        finding switch
+        {
+            { Acceptance: not null, IsAccepted: true } => "accepted",
+            { Acceptance: not null } => "expired",
+            { IsInBaseline: true } => "known",
+            _ => assessment.Changes is null ? null : "new",
+        };
 
-    /// <summary>Returns the command that accepts a finding. A plain scan has no findings of a merge or of a change, so these need the result file.</summary>
+    /// <summary>
+    /// Returns the command that accepts a finding. A plain scan does not reproduce the findings of a merge or of a change, so
+    /// their command names the result file.
+    /// </summary>
     public static string HowToAccept(Finding finding, SystemModel system)
     {
         var source = system.Repositories.IsEmpty ? "" : " --from RESULT";
@@ -101,10 +113,10 @@ internal static class Words
         return $"spof risk accept {finding.Fingerprint[..8]}{source} --owner WHO --reason WHY --until DATE";
     }
 
-    /// <summary>A share from 0 to 1, never rounded up: "91%".</summary>
+    /// <summary>Formats a fraction from 0 to 1 as a percentage, rounded down, such as "91%".</summary>
     public static string Known(double? share) => $"{Math.Floor((share ?? 0) * 100)}%";
 
-    /// <summary>Availability, cut off and never rounded up: 98.42, 99.9866.</summary>
+    /// <summary>Formats an availability in percent, rounded down, such as "98.42" or "99.9866".</summary>
     public static string Percent(double percent)
     {
         var unit = percent >= 99.9 ? 10_000 : 100;
@@ -128,7 +140,7 @@ internal static class Words
                 .Distinct(),
         ];
 
-    /// <summary>What a node is, in brackets behind its name.</summary>
+    /// <summary>Returns the technology and instance count of a component, such as "postgres, 1 instance".</summary>
     public static string Describe(Component component)
     {
         var parts = new List<string>();
@@ -156,10 +168,12 @@ internal static class Words
         return string.Join(", ", parts);
     }
 
-    /// <summary>Such as "payments, @acme/payments"; null for what lies in no repository of a merged system.</summary>
+    /// <summary>Returns a text such as "payments, @acme/payments", or null if there is no owning repository.</summary>
     public static string? Describe((string Repository, string? Owner)? whose) =>
         whose is var (repository, owner) ? SafeText.MakeSafe($"{repository}, {owner ?? "no owner"}") : null;
 
-    /// <summary>The same as it stands at the end of a line; else empty.</summary>
+    /// <summary>
+    /// Returns the repository and its owner in brackets, to end a line; empty if there is no owning repository.
+    /// </summary>
     public static string Whose((string Repository, string? Owner)? whose) => Describe(whose) is { } text ? $"  [{text}]" : "";
 }

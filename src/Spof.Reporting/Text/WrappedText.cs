@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Spof.Reporting;
 
-/// <summary>Wraps text between words. A word, and so a name or a path, is never broken.</summary>
+/// <summary>Wraps text between words, so that names and paths are never broken.</summary>
 internal static class WrappedText
 {
     public const string Indent = "       ";
@@ -10,7 +10,7 @@ internal static class WrappedText
     /// <summary>The default width, in columns.</summary>
     public const int Width = 100;
 
-    /// <summary>Writes indented text behind a label, at the default width.</summary>
+    /// <summary>Writes indented text after a label, wrapped at the default width.</summary>
     public static void WriteWrapped(this TextWriter output, string label, string text) =>
         output.WriteFilled(Indent + label, text, Width);
 
@@ -18,7 +18,7 @@ internal static class WrappedText
     public static void WriteFilled(this TextWriter output, string head, string text, int width) =>
         Wrap(head, text, width).ForEach(output.WriteLine);
 
-    /// <summary>Returns untrusted text in lines of the width. The first line starts with the head; the others are indented by it.</summary>
+    /// <summary>Sanitizes and wraps text. The first line starts with the prefix; the others are indented by its length.</summary>
     public static List<string> Wrap(string head, string text, int width)
     {
         var lines = new List<string>();

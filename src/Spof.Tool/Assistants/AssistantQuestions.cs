@@ -4,11 +4,12 @@ using System.Text.Json.Nodes;
 
 namespace Spof.Tool.Assistants;
 
-/// <param name="Name">As the assistant gives it.</param>
-/// <param name="Option">Of the command; null for its argument.</param>
-/// <param name="Description">For the assistant.</param>
-/// <param name="Type">Of JSON Schema; an array holds texts.</param>
-/// <param name="Default">What counts where it is not given.</param>
+/// <summary>Describes an input parameter of an MCP tool.</summary>
+/// <param name="Name">The name in the tool's input schema.</param>
+/// <param name="Option">The command-line option that receives the value; null for the command's argument.</param>
+/// <param name="Description">The description that the assistant sees.</param>
+/// <param name="Type">The JSON Schema type. An array contains strings.</param>
+/// <param name="Default">The value to use if the parameter is omitted.</param>
 internal sealed record QuestionInput(
     string Name,
     string? Option,
@@ -20,7 +21,7 @@ internal sealed record QuestionInput(
     public bool IsRequired => Option is null && Default is null;
 }
 
-/// <summary>A tool of the protocol: a command of the command line, so that an assistant reads what a person does.</summary>
+/// <summary>Describes an MCP tool. Each tool runs a CLI command, so an assistant gets the same output as a user.</summary>
 internal sealed record Question(string Name, string Description, string[] Command, params QuestionInput[] Inputs)
 {
     public static QuestionInput Cursor { get; } =
@@ -35,32 +36,29 @@ internal sealed record Question(string Name, string Description, string[] Comman
             {
                 ["type"] = "object",
                 ["properties"] = new JsonObject(
-                    Inputs
-                        .Append(Cursor)
-                        .Select(input =>
-                            KeyValuePair.Create<string, JsonNode?>(
-                                input.Name,
-                                input.Type == "array"
-                                    ? new JsonObject
-                                    {
-                                        ["type"] = input.Type,
-                                        ["description"] = input.Description,
-                                        ["items"] = new JsonObject { ["type"] = "string" },
-                                    }
-                                    : new JsonObject { ["type"] = input.Type, ["description"] = input.Description }
-                            )
-                        )
+                    Inputs.Append(Cursor).Select(input => KeyValuePair.Create<string, JsonNode?>(input.Name, CreateSchema(input)))
                 ),
                 ["required"] = new JsonArray([.. Inputs.Where(input => input.IsRequired).Select(input => (JsonNode)input.Name)]),
             }.ToJsonString()
         );
+
+    private static JsonObject CreateSchema(QuestionInput input)
+    {
+        var schema = new JsonObject { ["type"] = input.Type, ["description"] = input.Description };
+        if (input.Type == "array")
+        {
+            schema["items"] = new JsonObject { ["type"] = "string" };
+        }
+
+        return schema;
+    }
 }
 
-/// <summary>What a coding assistant may ask about one system.</summary>
-/// <param name="path">Full path of the folder, solution or project.</param>
+/// <summary>Defines and runs the MCP tools with which a coding assistant queries one system.</summary>
+/// <param name="path">The full path of the folder, solution or project.</param>
 internal sealed class AssistantQuestions(string path)
 {
-    /// <summary>Characters of one answer.</summary>
+    /// <summary>The maximum number of characters in one page of a response.</summary>
     private const int PageSize = 20_000;
 
     private const string FormatOption = "--format";
@@ -134,13 +132,19 @@ internal sealed class AssistantQuestions(string path)
         CancellationToken cancellationToken
     )
     {
-        string[] ValuesOf(QuestionInput input) =>
-            given is null || !given.TryGetValue(input.Name, out var value) || value.ValueKind == JsonValueKind.Null
-                ? [.. new[] { input.Default }.OfType<string>()]
-            : value.ValueKind == JsonValueKind.Array ? [.. value.EnumerateArray().Select(item => item.ToString())]
-            : [value.ToString()];
+        string[] ValuesOf(QuestionInput input)
+        {
+            if (given is null || !given.TryGetValue(input.Name, out var value) || value.ValueKind == JsonValueKind.Null)
+            {
+                return input.Default is null ? [] : [input.Default];
+            }
 
-        // The command line would take these for an option, or for a file of more arguments.
+            return value.ValueKind == JsonValueKind.Array
+                ? [.. value.EnumerateArray().Select(item => item.ToString())]
+                : [value.ToString()];
+        }
+
+        // The command-line parser would treat such a value as an option or as a response file.
         if (question.Inputs.SelectMany(ValuesOf).Any(value => value is [] or ['-' or '@', ..]))
         {
             return ("A value must not be empty or start with '-' or '@'.", null, true);
@@ -159,21 +163,10 @@ internal sealed class AssistantQuestions(string path)
         using var answer = new StringWriter { NewLine = "\n" };
         var code = await CommandLine.RunAsync(BuildArguments(question.Inputs), answer, answer, cancellationToken);
         var text = answer.ToString();
-        var start = Math.Min(
-            int.TryParse(
-                ValuesOf(Question.Cursor).FirstOrDefault(),
-                NumberStyles.None,
-                CultureInfo.InvariantCulture,
-                out var cursor
-            )
-                ? cursor
-                : 0,
-            text.Length
-        );
-        var end =
-            text.Length - start <= PageSize ? text.Length
-            : text.LastIndexOf('\n', start + PageSize) is var line && line > start ? line + 1
-            : start + PageSize;
+        var cursorText = ValuesOf(Question.Cursor).FirstOrDefault();
+        var hasCursor = int.TryParse(cursorText, NumberStyles.None, CultureInfo.InvariantCulture, out var cursor);
+        var start = Math.Min(hasCursor ? cursor : 0, text.Length);
+        var end = FindPageEnd(text, start);
         var page = text[start..end] + (end < text.Length ? $"The text continues. Call this tool again with cursor {end}." : "");
         if (IsError(code) || start > 0)
         {
@@ -190,6 +183,18 @@ internal sealed class AssistantQuestions(string path)
 
         var content = question.SelectContent(JsonNode.Parse(json.ToString())!.AsObject());
         return (page, JsonElement.Parse(content.ToJsonString()), false);
+    }
+
+    /// <summary>Returns the exclusive end of the page that begins at an index, after a line break if possible.</summary>
+    private static int FindPageEnd(string text, int start)
+    {
+        if (text.Length - start <= PageSize)
+        {
+            return text.Length;
+        }
+
+        var lineBreak = text.LastIndexOf('\n', start + PageSize);
+        return lineBreak > start ? lineBreak + 1 : start + PageSize;
     }
 
     private static bool IsError(int code) => (ExitCode)code is ExitCode.Failure or ExitCode.Nothing or ExitCode.Cancelled;

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace Spof.Tool.Assistants;
 
 /// <summary>
-/// Selects the structured content of the scan tools from <c>spof.json</c>. The whole document also holds the model, which is close to a
-/// megabyte for ten services and would fill an assistant's context.
+/// Selects the structured content of the MCP scan tools from <c>spof.json</c>. The whole document also holds the model, which is
+/// close to a megabyte for ten services and would fill an assistant's context.
 /// </summary>
 internal static class ScanContent
 {

@@ -16,7 +16,9 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
     /// <summary>The largest distance, in lines, between a change and the evidence that it belongs to.</summary>
     private const int MaxDistance = 15;
 
-    /// <summary>Each file takes two Git processes. Hosts show far fewer annotations than this many files have.</summary>
+    /// <summary>
+    /// The maximum number of files to compare. Each takes two Git processes, and hosts show far fewer annotations.
+    /// </summary>
     private const int MaxFiles = 200;
 
     private readonly Dictionary<string, (int First, int Last)[]> _hunks = new(StringComparer.Ordinal);
@@ -46,7 +48,7 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
             },
         };
 
-        // The chain of a finding has one caller, but the change may have added another one.
+        // A finding's evidence shows only one caller, but the change may have added a different one.
         IEnumerable<Evidence> GetCallEvidence(Finding finding) =>
             calls[(finding.TargetId, finding.NodeId)].SelectMany(d => d.Evidence);
 
@@ -54,7 +56,9 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
             moved.GetValueOrDefault(finding.Fingerprint) is { } line ? finding with { ChangedLine = line } : finding;
     }
 
-    /// <summary>Adds the changed files that deploy something and are not read completely. Their effect is not in the result.</summary>
+    /// <summary>
+    /// Adds the changed files that deploy something and are not read completely. Their effect is not in the result.
+    /// </summary>
     public Assessment AddUnreadEdits(Assessment compared)
     {
         var unread = compared
@@ -70,7 +74,7 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
     [GeneratedRegex(@"^@@ \S+ \+(?<first>\d+)(,(?<count>\d+))? @@", RegexOptions.Multiline)]
     private static partial Regex HunkHeader { get; }
 
-    /// <summary>A hunk that only deletes lines counts as the line before them.</summary>
+    /// <summary>Returns the line range of a diff hunk. A hunk that only deletes lines maps to the preceding line.</summary>
     private static (int First, int Last) ParseHunk(Match header)
     {
         var first = Math.Max(1, int.Parse(header.Groups["first"].Value, CultureInfo.InvariantCulture));

@@ -5,19 +5,22 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Baselines;
 
-/// <summary>Finds what a system was: in a baseline file, in the result of a scan, or by scanning a commit with the options of today.</summary>
-/// <param name="root">Root of the repository.</param>
-/// <param name="requestIn">What to scan in a copy of that root.</param>
-/// <param name="cancellationToken">Stops it.</param>
+/// <summary>
+/// Loads a baseline from a baseline file, from a scan result, or by scanning a commit with the current options.
+/// </summary>
+/// <param name="root">The root of the repository.</param>
+/// <param name="requestIn">Creates the scan request for a copy of that root.</param>
+/// <param name="cancellationToken">Cancels the copy and the scan.</param>
 internal sealed class EarlierState(string root, Func<string, ScanRequest> requestIn, CancellationToken cancellationToken)
 {
-    /// <summary>Where <c>spof baseline create</c> writes, from the scanned folder.</summary>
+    /// <summary>The file that <c>spof baseline create</c> writes by default, relative to the scanned folder.</summary>
     public const string UsualFile = ".spof/baseline.json";
 
-    /// <summary>Marks a name as a Git ref, whatever files exist.</summary>
+    /// <summary>The prefix that marks a name as a Git ref, even if a file has the same name.</summary>
     public const string RefPrefix = "git:";
 
-    /// <exception cref="UserError">It is not there, or neither a baseline nor a result.</exception>
+    /// <summary>Reads a baseline file or the result of a scan.</summary>
+    /// <exception cref="UserError">The file does not exist, or is neither a baseline nor a scan result.</exception>
     public static Baseline FromFile(string path)
     {
         try
@@ -46,7 +49,7 @@ internal sealed class EarlierState(string root, Func<string, ScanRequest> reques
             return await FromCommitAsync(name, fromMergeBase: false);
         }
 
-        // A pull request can add a file that has the name of its base.
+        // A pull request could add a file that is named like its base branch.
         if (File.Exists(name) && Git.IsCommitName(root, name))
         {
             throw new UserError(

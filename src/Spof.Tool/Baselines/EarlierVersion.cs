@@ -4,8 +4,8 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Baselines;
 
-/// <summary>The state before a change, from a file or a commit.</summary>
-/// <param name="Baseline">Its findings and components.</param>
+/// <summary>Represents the state of a system before a change, loaded from a file or a commit.</summary>
+/// <param name="Baseline">The findings and components of that state.</param>
 /// <param name="Commit">The hash of the commit; null for a file.</param>
 /// <param name="Settings">The settings that the commit was scanned with; null for a file.</param>
 internal sealed record EarlierVersion(Baseline Baseline, string? Commit = null, SpofSettings? Settings = null)
@@ -58,7 +58,7 @@ internal sealed record EarlierVersion(Baseline Baseline, string? Commit = null, 
             SystemAnalyzer.JudgeBySettings(added, request.Settings, request.Risks, request.Today)
         );
 
-    /// <summary>Scans the working tree again with the earlier settings. What only this scan finds is hidden by the new ones.</summary>
+    /// <summary>Rescans the working tree with the earlier settings, to detect findings that the new settings hide.</summary>
     private async Task<Assessment> AddEffectsOfSettingsAsync(
         Assessment compared,
         ScanRequest request,

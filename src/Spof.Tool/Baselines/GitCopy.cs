@@ -7,12 +7,12 @@ using static Spof.Tool.Git;
 namespace Spof.Tool.Baselines;
 
 /// <summary>
-/// The files of a commit in a temporary folder. They are taken from the objects as they are stored: a checkout would run the hooks and filters that the repository names, and an
-/// archive leaves out what it marks so.
+/// Copies the files of a commit to a temporary folder. It reads the Git objects directly, because a checkout would run the
+/// repository's hooks and filters, and an archive omits files that are marked <c>export-ignore</c>.
 /// </summary>
 internal sealed class GitCopy : IDisposable
 {
-    /// <summary>In bytes; no reader takes a larger file.</summary>
+    /// <summary>The maximum size of a copied Git-ignored file, in bytes. No parser accepts a larger file.</summary>
     private const int LargestIgnored = 10 * 1024 * 1024;
 
     private readonly ScratchFolder _temporary = new("spof-base-");
@@ -22,17 +22,18 @@ internal sealed class GitCopy : IDisposable
     private GitCopy(string root, CancellationToken cancellationToken) =>
         (Root, _cancellationToken) = (Path.Join(_temporary.Path, Path.GetFileName(root)), cancellationToken);
 
-    /// <summary>It is called like the original, for systems and Compose projects take their names from folders.</summary>
+    /// <summary>The root of the copy. It keeps the original folder name, which names the system and Compose projects.</summary>
     public string Root { get; }
 
     /// <summary>The hash of the commit; null before the first commit of a repository.</summary>
     public string? Commit { get; private init; }
 
-    /// <param name="root">A folder of a work tree.</param>
+    /// <summary>Creates a temporary copy of a commit.</summary>
+    /// <param name="root">A folder of a working tree.</param>
     /// <param name="reference">A branch, tag or commit.</param>
-    /// <param name="fromMergeBase">True for the last commit that it shares with the current one, so that what others have done since does not count.</param>
-    /// <param name="cancellationToken">Stops it.</param>
-    /// <exception cref="UserError">There is no git, no repository or no such commit.</exception>
+    /// <param name="fromMergeBase">True to copy the merge base with HEAD, so that later commits on the ref are ignored.</param>
+    /// <param name="cancellationToken">Cancels the copy.</param>
+    /// <exception cref="UserError">Git is not installed, or the repository or the commit does not exist.</exception>
     public static GitCopy Create(string root, string reference, bool fromMergeBase, CancellationToken cancellationToken)
     {
         var commit = Ask(root, "rev-parse", "--verify", "--quiet", "--end-of-options", reference + "^{commit}")?.Trim();
@@ -41,7 +42,7 @@ internal sealed class GitCopy : IDisposable
             throw new UserError($"'{reference}' is not a file, and '{root}' is not a Git repository.");
         }
 
-        // Before the first commit there was nothing.
+        // In a repository without commits, HEAD stands for an empty tree.
         var isUnborn = commit is null && reference == "HEAD";
         commit = fromMergeBase && commit is not null ? Ask(root, "merge-base", commit, "HEAD")?.Trim() : commit;
         if (commit is null && !isUnborn)
@@ -71,10 +72,10 @@ internal sealed class GitCopy : IDisposable
 
     public void Dispose() => _temporary.Dispose();
 
-    /// <summary>This would bring the temporary folder back if it ran after the cleanup at exit.</summary>
+    /// <summary>Creates a folder unless the exit cleanup has run, so that the temporary folder is not recreated.</summary>
     private static void CreateFolder(string path) => ExitCleanup.RunBeforeExit(() => Directory.CreateDirectory(path));
 
-    /// <summary>Null where git does not have it.</summary>
+    /// <summary>Reads an object from a <c>git cat-file --batch</c> process. Returns null if the object is missing.</summary>
     private static byte[]? ReadObject(Process git, string name)
     {
         git.StandardInput.Write(name + "\n");
@@ -96,7 +97,7 @@ internal sealed class GitCopy : IDisposable
         return content;
     }
 
-    /// <summary>The full path, with its folder made; null for one that leads out of the copy.</summary>
+    /// <summary>Returns the full path of a file and creates its folder. Returns null if the path is outside the copy.</summary>
     private string? PlaceFor(string folder, string relative)
     {
         _cancellationToken.ThrowIfCancellationRequested();
@@ -131,7 +132,7 @@ internal sealed class GitCopy : IDisposable
 
             if (type == "commit")
             {
-                // A submodule that is not checked out is missing on both sides.
+                // A submodule that is not checked out is missing from both the copy and the working tree.
                 if (Path.Exists(Path.Join(repository, relative, ".git")))
                 {
                     CopyCommit(Path.Join(repository, relative), name, path);
@@ -154,8 +155,8 @@ internal sealed class GitCopy : IDisposable
     }
 
     /// <summary>
-    /// What a restore has written, charts that were fetched, local variables: without them on both sides, the two answers would differ for no change of anybody's. Nothing else that is
-    /// ignored: manifests that a build has rendered would hide the very change that made them.
+    /// Copies the Git-ignored restore output, downloaded charts and local variable files, whose absence would cause spurious
+    /// differences. Other ignored files are not copied, because manifests that a build has rendered would hide the change.
     /// </summary>
     private void CopyIgnored(string root)
     {
@@ -173,26 +174,31 @@ internal sealed class GitCopy : IDisposable
             ":(glob)**/*.env",
             ":(glob)**/*.tfvars"
         ) ?? "";
-        foreach (
-            var relative in listed
-                .Split('\0', StringSplitOptions.RemoveEmptyEntries)
-                .Where(path => !path.Split('/').Any(ToolFolders.IsOne))
-        )
+        var relativePaths = listed
+            .Split('\0', StringSplitOptions.RemoveEmptyEntries)
+            .Where(path => !path.Split('/').Any(ToolFolders.IsOne));
+        foreach (var relative in relativePaths)
         {
+            var file = new FileInfo(Path.Join(root, relative));
             if (
-                new FileInfo(Path.Join(root, relative))
-                    is { Exists: true, LinkTarget: null, Length: > 0 and <= LargestIgnored } file
-                && inside.Contains(file.FullName)
-                && PlaceFor(Root, relative) is { } path
-                && !Path.Exists(path)
+                file is not { Exists: true, LinkTarget: null, Length: > 0 and <= LargestIgnored }
+                || !inside.Contains(file.FullName)
             )
+            {
+                continue;
+            }
+
+            if (PlaceFor(Root, relative) is { } path && !Path.Exists(path))
             {
                 file.CopyTo(path);
             }
         }
     }
 
-    /// <summary>Last, so that nothing is written through one. Git for Windows checks links out as files too.</summary>
+    /// <summary>
+    /// Creates the symbolic links. This runs last, so that no file is written through a link. On Windows it writes plain files,
+    /// as Git for Windows does.
+    /// </summary>
     private void MakeLinks()
     {
         foreach (var (path, target) in _links.Where(link => !Path.Exists(link.Path)))

@@ -5,7 +5,7 @@ using Spof.Tool.Settings;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof advise</c>: what to change first, what that cures, wins, costs and leaves.</summary>
+/// <summary>Defines <c>spof advise</c>, which ranks the fixes with their benefit, cost and remaining risk.</summary>
 internal static class AdviseCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)

@@ -6,7 +6,7 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>Where a question about a system takes its answer from: the result of an earlier scan, or a new one.</summary>
+/// <summary>Provides the assessment that a command queries, from the result file of an earlier scan or from a new scan.</summary>
 /// <param name="output">The formats of the command; null for text and JSON.</param>
 /// <param name="names">An optional or repeatable argument that precedes the path; null for none.</param>
 internal sealed class AssessmentSource(FormatOptions? output = null, Argument? names = null)
@@ -28,13 +28,14 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
         command.Options.Add(_from);
     }
 
-    /// <summary>Commands that ask the same system something else.</summary>
+    /// <summary>Returns the builder of follow-up commands for the same system.</summary>
     public NextCommands Next(ParseResult parsed) => Scan.Next(parsed, parsed.GetValue(_from));
 
-    /// <summary>What would be scanned, also where the answer comes from a file.</summary>
+    /// <summary>Returns the scan request that the options describe, even if the assessment is read from a file.</summary>
     public ScanRequest Request(ParseResult parsed) => Scan.Request(parsed);
 
-    /// <exception cref="UserError">The file is no result of a scan.</exception>
+    /// <summary>Reads the result file of an earlier scan.</summary>
+    /// <exception cref="UserError">The file is not a scan result.</exception>
     public static Assessment ReadResult(string path)
     {
         try
@@ -51,12 +52,13 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
         }
     }
 
-    /// <exception cref="UserError">The file is no result of a scan, or the scan cannot be done.</exception>
+    /// <summary>Reads the result file that <c>--from</c> names, or runs a scan.</summary>
+    /// <exception cref="UserError">The file is not a scan result, or the scan cannot run.</exception>
     public async Task<Assessment> LoadAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken) =>
         (await ReadAsync(parsed, stderr, cancellationToken)).Assessment;
 
-    /// <summary>The same for a question about what runs.</summary>
-    /// <exception cref="NothingToAnalyse">Nothing runs that could be judged.</exception>
+    /// <summary>Loads the assessment for a command that requires a target with running components.</summary>
+    /// <exception cref="NothingToAnalyse">No selected target has anything to analyze.</exception>
     /// <inheritdoc cref="LoadAsync"/>
     public async Task<Assessment> LoadRunningAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
     {
@@ -70,19 +72,15 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
             : assessment;
     }
 
-    /// <summary>A new answer, for a command that removes what that lacks.</summary>
-    /// <exception cref="UserError">A finding may be missing only because something was not read.</exception>
+    /// <summary>Runs a complete default scan, for a command that removes the entries that the scan does not find.</summary>
+    /// <exception cref="UserError">An option or an unread input could cause a finding to be missing.</exception>
     public async Task<Assessment> LoadWholeAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
     {
         string[] harmless = [Scan.Root.Name, Scan.Config.Name, Scan.Now.Name, Scan.Exact.Name, Scan.BinaryLog.Name];
-        if (
-            (
-                parsed.GetValue(_from) is not null
-                    ? _from.Name
-                    : Next(parsed).Options.Select(o => o.Name).Except(harmless).FirstOrDefault()
-            ) is
-            { } option
-        )
+        var option = parsed.GetValue(_from) is not null
+            ? _from.Name
+            : Next(parsed).Options.Select(o => o.Name).Except(harmless).FirstOrDefault();
+        if (option is not null)
         {
             throw new UserError(
                 $"Pruning needs the default scan, because it removes entries that the scan does not find. Omit {option}, or set it in spof.yml."
@@ -90,18 +88,24 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
         }
 
         var assessment = await LoadAsync(parsed, stderr, cancellationToken);
-        return
+        if (
             assessment.Basis == AnswerBasis.TooLittle
             || assessment.System.Inputs.IsEmpty
             || assessment.System.Gaps.Any(g => g.IsError)
-            ? throw new UserError(
+        )
+        {
+            throw new UserError(
                 $"Nothing was removed, because some inputs are invalid or were not read. Run: {Next(parsed).Doctor()}"
-            )
-            : assessment;
+            );
+        }
+
+        return assessment;
     }
 
-    /// <summary>The answer, and the solution or project that the user asked about; null for a folder or an earlier result.</summary>
-    private async Task<(Assessment Assessment, string? Asked)> ReadAsync(
+    /// <summary>
+    /// Returns the assessment and the name of the scanned solution or project; null for a folder or a result file.
+    /// </summary>
+    private async Task<(Assessment Assessment, string? ProjectFileName)> ReadAsync(
         ParseResult parsed,
         TextWriter stderr,
         CancellationToken cancellationToken

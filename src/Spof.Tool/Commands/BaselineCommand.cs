@@ -6,7 +6,7 @@ using Spof.Tool.Output;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof baseline</c>: the findings of today in a file, so that only new ones trip the gate.</summary>
+/// <summary>Defines <c>spof baseline</c>, which records the current findings so that only new ones fail the gate.</summary>
 internal static class BaselineCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)

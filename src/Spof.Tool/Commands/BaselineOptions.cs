@@ -4,7 +4,7 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>The options of a scan that say what is known already, and does not trip the gate.</summary>
+/// <summary>Defines the scan options that select a baseline, whose findings do not fail the quality gate.</summary>
 internal sealed class BaselineOptions(ScanOptions scan)
 {
     private readonly Option<string?> _baseline = new("--baseline")
@@ -29,20 +29,26 @@ internal sealed class BaselineOptions(ScanOptions scan)
 
     public Option[] All => [_baseline, _newOnly, _since, _ignore];
 
-    /// <summary>True where the answer may depend on more than the files below the root.</summary>
+    /// <summary>
+    /// Returns true if --baseline or --since is set, so that the result may depend on more than the scanned files.
+    /// </summary>
     public bool IsNamed(ParseResult parsed) => (parsed.GetValue(_baseline) ?? parsed.GetValue(_since)) is not null;
 
     public bool ShowsNewOnly(ParseResult parsed, SpofSettings settings) =>
         !parsed.GetValue(_ignore) && (parsed.GetValue(_newOnly) || parsed.GetValue(_since) is not null || settings.NewOnly);
 
-    /// <summary>Null where none is wanted.</summary>
-    /// <exception cref="UserError">It cannot be had.</exception>
+    /// <summary>Loads the baseline that the options or settings select. Returns null if none is requested.</summary>
+    /// <exception cref="UserError">The options conflict, or the baseline cannot be loaded.</exception>
     public async Task<EarlierVersion?> LoadAsync(ParseResult parsed, ScanRequest request, CancellationToken cancellationToken)
     {
         var earlier = scan.Earlier(parsed, cancellationToken);
+        if (parsed.GetValue(_ignore))
+        {
+            return null;
+        }
+
         return (parsed.GetValue(_baseline), parsed.GetValue(_since)) switch
         {
-            _ when parsed.GetValue(_ignore) => null,
             (not null, not null) => throw new UserError("Use either --baseline or --since, not both."),
             ({ } named, _) => await earlier.FromFileOrCommitAsync(named),
             (_, { } since) => await earlier.FromCommitAsync(since, fromMergeBase: true),

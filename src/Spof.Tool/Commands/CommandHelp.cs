@@ -4,12 +4,12 @@ using System.CommandLine.Invocation;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>What <c>--help</c> shows besides arguments and options: examples, and how the command ends.</summary>
+/// <summary>Extends <c>--help</c> with a command overview, examples and exit codes.</summary>
 internal static class CommandHelp
 {
     private const int Width = 100;
 
-    private static readonly Dictionary<string, (string Command, string Does)[]> Examples = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, (string Command, string Description)[]> Examples = new(StringComparer.Ordinal)
     {
         ["scan"] =
         [
@@ -86,7 +86,7 @@ internal static class CommandHelp
         ("Reference:", ["rules", "config", "completions"]),
     ];
 
-    private static readonly (string Command, string Does)[] FirstExamples =
+    private static readonly (string Command, string Description)[] FirstExamples =
     [
         ("spof scan", "Scan the current folder"),
         ("spof scan -o report.html", "Also write the HTML report"),
@@ -140,7 +140,7 @@ internal static class CommandHelp
         output.WriteLine();
     }
 
-    /// <summary>The usual help, and behind it what it has no place for.</summary>
+    /// <summary>Writes the default help, followed by examples and exit codes.</summary>
     private sealed class Help(HelpAction usual) : SynchronousCommandLineAction
     {
         public override bool ClearsParseErrors => true;
@@ -156,12 +156,8 @@ internal static class CommandHelp
 
             usual.MaxWidth = Width;
             var result = usual.Invoke(parseResult);
-            if (
-                Examples.TryGetValue(
-                    Misspelled.FullName(parseResult.CommandResult.Command).Split(' ').ElementAtOrDefault(1) ?? "",
-                    out var examples
-                )
-            )
+            var commandName = Misspelled.FullName(parseResult.CommandResult.Command).Split(' ').ElementAtOrDefault(1) ?? "";
+            if (Examples.TryGetValue(commandName, out var examples))
             {
                 Write(output, "Examples:", examples);
             }

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof completions</c>: a script by which a shell asks the command line what may follow.</summary>
+/// <summary>Defines <c>spof completions</c>, which prints a tab completion script for a shell.</summary>
 internal static class CompletionsCommand
 {
     public static Command Create(TextWriter stdout)

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using System.Text.Json.Nodes;
 using Spof.Manifests.Yaml;
 using Spof.Tool.Output;
@@ -6,7 +7,7 @@ using Spof.Tool.Settings;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof config</c>: what holds for a scan, and who says so.</summary>
+/// <summary>Defines <c>spof config</c>, which shows the effective settings of a scan and their origins.</summary>
 internal static class ConfigCommand
 {
     private static readonly (string Key, string Value)[] Defaults =
@@ -40,18 +41,8 @@ internal static class ConfigCommand
                 let result = parsed.GetResult(option)
                 where option != origin && option.Name != PathOptions.OptionName && !options.Output.All.Contains(option)
                 where result is { Implicit: false }
-                let value = result.Tokens.Count == 0
-                    ? "true"
-                    : string.Join(", ", result.Tokens.Select(token => ScanOptions.WithoutSecrets(token.Value)))
-                let variable = EnvironmentOptions.VariableOf(option)
-                select (
-                    Key: KeyOf(option),
-                    Value: value,
-                    Origin: Environment.GetEnvironmentVariable(variable) is { } set
-                    && (ScanOptions.WithoutSecrets(set) == value || option is Option<bool>)
-                        ? variable
-                        : "command line"
-                );
+                let value = FormatOptionValue(result)
+                select (Key: KeyOf(option), Value: value, Origin: GetOptionOrigin(option, value));
             var stated = Leaves(
                 file is null ? null : YamlValues.ReadOne(RepositoryFile.Shown(file), SettingsFile.Read(file, request.Root)),
                 ""
@@ -84,7 +75,22 @@ internal static class ConfigCommand
         return new("config", "Show the effective settings or the schema of spof.yml") { show, schema };
     }
 
-    /// <summary>The key of the file that an option overrides; else its own name.</summary>
+    private static string FormatOptionValue(OptionResult result) =>
+        result.Tokens.Count == 0
+            ? "true"
+            : string.Join(", ", result.Tokens.Select(token => ScanOptions.WithoutSecrets(token.Value)));
+
+    /// <summary>Returns the name of the environment variable that supplied an option's value, or "command line".</summary>
+    private static string GetOptionOrigin(Option option, string value)
+    {
+        var variable = EnvironmentOptions.VariableOf(option);
+        var isFromVariable =
+            Environment.GetEnvironmentVariable(variable) is { } variableValue
+            && (ScanOptions.WithoutSecrets(variableValue) == value || option is Option<bool>);
+        return isFromVariable ? variable : "command line";
+    }
+
+    /// <summary>Returns the <c>spof.yml</c> key that an option overrides, or the option's name if there is none.</summary>
     private static string KeyOf(Option option) =>
         option.Name switch
         {

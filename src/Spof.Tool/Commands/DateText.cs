@@ -2,10 +2,14 @@ using System.Globalization;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>Dates on the command line. Files hold only absolute dates, because a relative one would never expire.</summary>
+/// <summary>
+/// Parses dates on the command line. Files store only absolute dates, because a relative one would never expire.
+/// </summary>
 internal static class DateText
 {
-    /// <summary>Parses a date such as <c>2027-03-31</c>, or a number of days or weeks from today such as <c>90d</c> or <c>6w</c>.</summary>
+    /// <summary>
+    /// Parses a date such as <c>2027-03-31</c>, or a number of days or weeks from today such as <c>90d</c> or <c>6w</c>.
+    /// </summary>
     /// <param name="option">The name of the option, for the error message.</param>
     /// <param name="text">The value of the option.</param>
     /// <param name="today">The day that a relative date counts from.</param>

@@ -4,7 +4,7 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof diff</c>: what a change does to the system.</summary>
+/// <summary>Defines <c>spof diff</c>, which shows how a change affects the findings.</summary>
 internal static class DiffCommand
 {
     public static Command Create(TextWriter stdout)

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof doctor</c>: what a scan found, read, skipped and could not link, and what mends it.</summary>
+/// <summary>Defines <c>spof doctor</c>, which lists the inputs that a scan could not read or resolve, with fixes.</summary>
 internal static class DoctorCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)

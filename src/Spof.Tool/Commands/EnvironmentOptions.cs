@@ -2,12 +2,15 @@ using System.CommandLine;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>Each option may come from a variable, <c>--fail-on</c> from <c>SPOF_FAIL_ON</c>; the command line wins over it.</summary>
+/// <summary>
+/// Reads options from environment variables, such as <c>--fail-on</c> from <c>SPOF_FAIL_ON</c>. The command line takes
+/// precedence.
+/// </summary>
 internal static class EnvironmentOptions
 {
     public static string VariableOf(Option option) => "SPOF_" + option.Name.TrimStart('-').Replace('-', '_').ToUpperInvariant();
 
-    /// <summary>The arguments with what the variables add.</summary>
+    /// <summary>Returns the arguments plus the options that only environment variables set.</summary>
     public static string[] AddTo(string[] args, ParseResult parsed)
     {
         var end = Array.IndexOf(args, "--") is >= 0 and var escape ? escape : args.Length;

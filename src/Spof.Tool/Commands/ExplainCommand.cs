@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof explain</c>: a rule by its id, a finding by its fingerprint, or all that was found about a node or an entry point by its name.</summary>
+/// <summary>Defines <c>spof explain</c>, which explains a rule, a finding, or the findings about a node or entry point.</summary>
 internal static class ExplainCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)

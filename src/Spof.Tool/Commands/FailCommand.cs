@@ -3,7 +3,7 @@ using Spof.Analysis;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof fail</c>: if this disappears, what stops and what does not?</summary>
+/// <summary>Defines <c>spof fail</c>, which simulates the failure of components and shows the affected services.</summary>
 internal static class FailCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)
@@ -55,10 +55,7 @@ internal static class FailCommand
                 }
 
                 found = true;
-                if (
-                    tried.Length > 0
-                    && tried.Except(WhatIf.FixesFor(system, target, NamedNode.AllInTarget(target).Select(n => n.Id))).Any()
-                )
+                if (tried.Length > 0 && !SupportsAllFixes(system, target, tried))
                 {
                     continue;
                 }
@@ -74,7 +71,7 @@ internal static class FailCommand
                 }
             }
 
-            // What another target answers says nothing about the judged one that cannot lose so much.
+            // A problem with an analyzed target is an error, even if another target has a result.
             if (problems.Count > 0 && (answers.Count == 0 || problems.Exists(p => p.Target.Role == TargetRole.Judged)))
             {
                 throw new UserError(string.Join(" ", problems.Select(p => p.Text).Distinct()));
@@ -85,7 +82,7 @@ internal static class FailCommand
                 throw found ? NodeSearch.NoFix(system, targets, wanted, tried) : NodeSearch.NotFound(targets, wanted);
             }
 
-            // What runs where developers work is asked about by its name.
+            // Development targets are shown next to analyzed ones only if --target selects them.
             if (named is null && answers.Exists(a => a.Target.Role == TargetRole.Judged))
             {
                 answers.RemoveAll(a => a.Target.Role != TargetRole.Judged);
@@ -112,19 +109,29 @@ internal static class FailCommand
                 stderr.WriteLine($"spof: Skipped {SafeText.MakeSafe(target.Id)}: {SafeText.MakeSafe(problem)}");
             }
 
-            var worst = answers
-                .Where(a => a.Target.Role == TargetRole.Judged)
-                .SelectMany(a => a.Result.Outcomes)
-                .Where(o => o.Mode != Mode.Start)
-                .Select(o => o.State)
-                .DefaultIfEmpty()
-                .Max();
-            return (int)(
-                parsed.GetValue(expect) is null || worst < EntryPointState.NotKnown ? ExitCode.Passed
-                : worst == EntryPointState.Stopped ? ExitCode.Gate
-                : ExitCode.Incomplete
-            );
+            return (int)(parsed.GetValue(expect) is null ? ExitCode.Passed : GetSurvivalExitCode(answers));
         });
         return command;
+    }
+
+    private static bool SupportsAllFixes(SystemModel system, DeploymentTarget target, string[] fixIds) =>
+        !fixIds.Except(WhatIf.FixesFor(system, target, NamedNode.AllInTarget(target).Select(n => n.Id))).Any();
+
+    /// <summary>Returns the exit code for <c>--expect survive</c>, from the worst outcome in the analyzed targets.</summary>
+    private static ExitCode GetSurvivalExitCode(List<(DeploymentTarget Target, WhatIfResult Result)> results)
+    {
+        var worst = results
+            .Where(a => a.Target.Role == TargetRole.Judged)
+            .SelectMany(a => a.Result.Outcomes)
+            .Where(o => o.Mode != Mode.Start)
+            .Select(o => o.State)
+            .DefaultIfEmpty()
+            .Max();
+        return worst switch
+        {
+            < EntryPointState.NotKnown => ExitCode.Passed,
+            EntryPointState.Stopped => ExitCode.Gate,
+            _ => ExitCode.Incomplete,
+        };
     }
 }

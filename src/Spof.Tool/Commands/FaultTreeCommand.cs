@@ -5,7 +5,7 @@ using Spof.Analysis.FaultTrees.OpenPsa;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof faulttree</c>: minimal cut sets, probability and importances of a fault tree in the Open-PSA format.</summary>
+/// <summary>Defines <c>spof faulttree</c>, which solves a fault tree in the Open-PSA format.</summary>
 internal static class FaultTreeCommand
 {
     public static Command Create(TextWriter stdout)
@@ -92,9 +92,12 @@ internal static class FaultTreeCommand
         catch (FaultTreeException problem)
         {
             var (source, line) = (files[problem.Place.Source], problem.Place.Line);
-            throw new UserError(
-                line > 0 ? $"{source}:{line}: {problem.Message}" : $"{(files.Length == 1 ? source + ": " : "")}{problem.Message}"
-            );
+            if (line > 0)
+            {
+                throw new UserError($"{source}:{line}: {problem.Message}");
+            }
+
+            throw new UserError($"{(files.Length == 1 ? source + ": " : "")}{problem.Message}");
         }
         finally
         {

@@ -2,33 +2,37 @@ using Spof.Analysis;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>Finds findings by what users call them.</summary>
+/// <summary>Looks up findings by a fingerprint or by the name of a node or entry point.</summary>
 internal static class FindingSearch
 {
     private const int ShortestFingerprint = 8;
 
-    /// <summary>The one with a fingerprint that begins so, else all about the node or entry point of that name.</summary>
-    /// <exception cref="UserError">There is none, or the digits fit several.</exception>
+    /// <summary>
+    /// Returns the finding with a fingerprint prefix, or else the findings about the node or entry point with that name.
+    /// </summary>
+    /// <exception cref="UserError">No finding matches, or the fingerprint prefix is ambiguous.</exception>
     public static Finding[] Find(Assessment assessment, string id, NextCommands commands)
     {
         Finding[] found =
             id.Length >= ShortestFingerprint && id.All(Uri.IsHexDigit)
                 ? [.. assessment.Findings.Where(f => f.Fingerprint.StartsWith(id, StringComparison.OrdinalIgnoreCase))]
                 : [];
-        return found.Length > 1
-                ? throw new UserError($"'{id}' matches {found.Length} findings. Give more characters of the fingerprint.")
-            : found.Length == 1 ? found
-            : About(assessment, id, commands);
+        return found.Length switch
+        {
+            0 => About(assessment, id, commands),
+            1 => found,
+            _ => throw new UserError($"'{id}' matches {found.Length} findings. Give more characters of the fingerprint."),
+        };
     }
 
-    /// <summary>A route is called "shop shop.example.com/orders"; one of its words, or the path that a scan shows of it, is enough.</summary>
+    /// <summary>Matches an entry point such as "shop shop.example.com/orders" by its full name, one word, or its path.</summary>
     private static bool IsCalled(string entryPoint, string name) =>
         entryPoint == name
         || entryPoint.Split(' ').Contains(name)
         || (name.StartsWith('/') && entryPoint.EndsWith(name, StringComparison.Ordinal));
 
-    /// <summary>What is open about a node, or stops an entry point; of the judged targets where there is any.</summary>
-    /// <exception cref="UserError">Nothing is called so, or nothing was found about it.</exception>
+    /// <summary>Returns the findings that concern a node or take down an entry point, preferring the analyzed targets.</summary>
+    /// <exception cref="UserError">The name is unknown, or it has no findings.</exception>
     private static Finding[] About(Assessment assessment, string name, NextCommands commands)
     {
         var targets = assessment.System.Targets;
@@ -56,14 +60,22 @@ internal static class FindingSearch
                 )
                 .OrderBy(f => f.NodeName != name),
         ];
-        Finding[] judged = [.. found.Where(f => f.TargetRole == TargetRole.Judged)];
-        return judged.Length > 0 ? judged
-            : found.Length > 0 ? found
-            : entryPoints.Count > 0 ? throw new UserError($"No single point of failure was found for '{name}'.")
-            : ids.Count > 0
-                ? throw new UserError(
-                    $"There are no findings about '{name}'. To see its blast radius, run: {commands.Fail(name)}"
-                )
-            : throw NodeSearch.NotFound(targets, [name]);
+        if (found.Length > 0)
+        {
+            Finding[] analyzed = [.. found.Where(f => f.TargetRole == TargetRole.Judged)];
+            return analyzed.Length > 0 ? analyzed : found;
+        }
+
+        if (entryPoints.Count > 0)
+        {
+            throw new UserError($"No single point of failure was found for '{name}'.");
+        }
+
+        if (ids.Count > 0)
+        {
+            throw new UserError($"There are no findings about '{name}'. To see its blast radius, run: {commands.Fail(name)}");
+        }
+
+        throw NodeSearch.NotFound(targets, [name]);
     }
 }

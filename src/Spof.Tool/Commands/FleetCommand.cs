@@ -4,7 +4,7 @@ using Spof.Tool.Fleets;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof fleet</c>: the fragments of a list of repositories, on whatever engine starts the shards.</summary>
+/// <summary>Defines <c>spof fleet</c>, which scans a list of repositories in shards that any job scheduler can run.</summary>
 internal static class FleetCommand
 {
     private const int UsualSeconds = 1800;
@@ -65,10 +65,11 @@ internal static class FleetCommand
             async (parsed, cancellationToken) =>
             {
                 var part = Shard.Parse(parsed.GetValue(shard), parsed.GetValue(shards), Environment.GetEnvironmentVariable);
-                var atOnce =
-                    parsed.GetResult(jobs) is null ? Environment.ProcessorCount
-                    : parsed.GetValue(jobs) is > 0 and var count ? count
-                    : throw new UserError("--jobs must be a positive number.");
+                var parallelism = parsed.GetResult(jobs) is null ? Environment.ProcessorCount : parsed.GetValue(jobs);
+                if (parallelism <= 0)
+                {
+                    throw new UserError("--jobs must be a positive number.");
+                }
                 var (all, work) = (RepositoryList.Read(parsed.GetValue(list)!), new WorkFolder(parsed.GetValue(folder)!));
                 work.WriteNames(all.Select(r => r.Name));
                 var worker = new FleetWorker(
@@ -84,7 +85,7 @@ internal static class FleetCommand
                 var outcomes = new List<Outcome>();
                 await Parallel.ForEachAsync(
                     part.PartOf(all),
-                    new ParallelOptions { MaxDegreeOfParallelism = atOnce, CancellationToken = cancellationToken },
+                    new ParallelOptions { MaxDegreeOfParallelism = parallelism, CancellationToken = cancellationToken },
                     async (repository, stop) =>
                     {
                         var (outcome, detail) = await worker.RunAsync(repository, stop);

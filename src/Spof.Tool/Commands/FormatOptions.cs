@@ -16,7 +16,7 @@ internal sealed class FormatOptions
     public FormatOptions()
         : this(Text, Json) { }
 
-    /// <param name="formats">The formats of the command, the default first.</param>
+    /// <summary>Creates the options of a command that writes the specified formats. The first is the default.</summary>
     public FormatOptions(params string[] formats)
     {
         _format = new Option<string?>("--format")
@@ -39,7 +39,7 @@ internal sealed class FormatOptions
     /// <summary>Checks whether the user chose <c>--format json</c>.</summary>
     public bool IsJson(ParseResult parsed) => GetFormat(parsed) == Json;
 
-    /// <summary>Returns the width and color support of standard output, also while the command writes into a buffer.</summary>
+    /// <summary>Returns the width and color support of standard output, even while the command writes into a buffer.</summary>
     public Screen GetScreen(ParseResult parsed) => GetScreen(parsed, parsed.InvocationConfiguration.Output);
 
     /// <summary>Returns the width and color support of standard output or standard error.</summary>

@@ -6,7 +6,7 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof fragment</c>: one repository as a part of a larger system.</summary>
+/// <summary>Defines <c>spof fragment</c>, which scans one repository for a later <c>spof merge</c>.</summary>
 internal static class FragmentCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)
@@ -55,12 +55,12 @@ internal static class FragmentCommand
                 }
 
                 var file = parsed.GetValue(output) ?? repository.Replace('/', '-') + FragmentFile.Extension;
-                OutputFile.Write(
-                    file == OutputTarget.Stdout
-                        ? throw new UserError("A fragment is binary and cannot go to stdout. Give a file name.")
-                        : NamedPath.Check(file, request.Root),
-                    stream => FragmentFile.Write(stream, [fragment])
-                );
+                if (file == OutputTarget.Stdout)
+                {
+                    throw new UserError("A fragment is binary and cannot go to stdout. Give a file name.");
+                }
+
+                OutputFile.Write(NamedPath.Check(file, request.Root), stream => FragmentFile.Write(stream, [fragment]));
                 if (options.Output.IsJson(parsed))
                 {
                     JsonReports.Write(

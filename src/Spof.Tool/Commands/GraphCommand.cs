@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof graph</c>: who needs whom, for other tools.</summary>
+/// <summary>Defines <c>spof graph</c>, which exports the dependency graph for other tools.</summary>
 internal static class GraphCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)

@@ -6,7 +6,7 @@ using Spof.Tool.Settings;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof init</c>: from a repository to a gate that is green today, and red for what gets worse.</summary>
+/// <summary>Defines <c>spof init</c>, which sets up a quality gate that passes now and fails on new or worse findings.</summary>
 internal static class InitCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)

@@ -3,7 +3,10 @@ using System.Globalization;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>The option <c>--limit-factor</c>. It has no counterpart in <c>spof.yml</c>, because scanned files must not raise their own limits.</summary>
+/// <summary>
+/// Defines the option <c>--limit-factor</c>. It has no counterpart in <c>spof.yml</c>, because scanned files must not raise their
+/// own limits.
+/// </summary>
 internal static class LimitFactorOption
 {
     private const string None = "none";

@@ -6,7 +6,7 @@ using Spof.Tool.Assistants;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof mcp</c>: the Model Context Protocol over the standard streams, for one system, and reading only.</summary>
+/// <summary>Defines <c>spof mcp</c>, a read-only Model Context Protocol server for one system over standard I/O.</summary>
 internal static class McpCommand
 {
     public static Command Create()

@@ -11,7 +11,7 @@ using Spof.Tool.Settings;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof merge</c>: the fragments of many repositories as one system.</summary>
+/// <summary>Defines <c>spof merge</c>, which analyzes the fragments of many repositories as one system.</summary>
 internal static class MergeCommand
 {
     private const string UsualSettings = "org.yml";
@@ -117,7 +117,7 @@ internal static class MergeCommand
                 {
                     var (affected, needed) =
                         replacing.Count == 0 ? default : FragmentMerge.Around(heads, replacing.Keys, settings);
-                    // A repository that was not read names nothing that it provides, so it may be needed.
+                    // An unread repository does not list the names that it provides, so it is always included.
                     Fragment[] opened =
                     [
                         .. fragments
@@ -133,7 +133,7 @@ internal static class MergeCommand
 
                     fragments.Clear();
 
-                    // What is the best change cannot be told from a part of the entry points.
+                    // Fixes cannot be ranked from only some of the entry points.
                     var found = SystemAnalyzer.Analyse(
                         InternalErrors.RunPhase("merging fragments", () => FragmentMerge.Merge(opened, settings, affected)),
                         new() { Advice = affected is null },
@@ -172,21 +172,28 @@ internal static class MergeCommand
         );
         return command;
 
-        IEnumerable<string> ArgumentsOf(ParseResult parsed) =>
-            [
-                .. parsed.GetValue(inputs) is { Length: <= 3 } few ? few : ["FRAGMENTS"],
-                .. parsed.GetValue(config) is { } file ? new[] { config.Name, file } : [],
-                .. (parsed.GetValue(changed) ?? []).SelectMany(file => new[] { changed.Name, file }),
-            ];
+        IEnumerable<string> ArgumentsOf(ParseResult parsed)
+        {
+            string[] fragmentArguments = parsed.GetValue(inputs) is { Length: <= 3 } few ? few : ["FRAGMENTS"];
+            string[] configArguments = parsed.GetValue(config) is { } configFile ? [config.Name, configFile] : [];
+            var changedArguments = (parsed.GetValue(changed) ?? []).SelectMany(file => new[] { changed.Name, file });
+            return [.. fragmentArguments, .. configArguments, .. changedArguments];
+        }
     }
 
-    /// <summary>Its places go into the result by the name of the file alone, which is the same on every machine.</summary>
-    private static OrganizationSettings ReadSettings(string? named) =>
-        File.Exists(named ?? UsualSettings)
-            ? OrganizationReader.Read(
-                Path.GetFileName(named ?? UsualSettings),
-                File.ReadAllText(NamedPath.Check(named ?? UsualSettings))
-            )
-        : named is null ? OrganizationSettings.Default
-        : throw new UserError($"--org: '{named}' does not exist.");
+    /// <summary>
+    /// Reads the organization settings. Their locations use only the file name, to be the same on every machine.
+    /// </summary>
+    private static OrganizationSettings ReadSettings(string? explicitPath)
+    {
+        var path = explicitPath ?? UsualSettings;
+        if (File.Exists(path))
+        {
+            return OrganizationReader.Read(Path.GetFileName(path), File.ReadAllText(NamedPath.Check(path)));
+        }
+
+        return explicitPath is null
+            ? OrganizationSettings.Default
+            : throw new UserError($"--org: '{explicitPath}' does not exist.");
+    }
 }

@@ -3,24 +3,24 @@ using System.CommandLine.Parsing;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>Says of an option or a command that does not exist that it does not, and what may be meant.</summary>
+/// <summary>Detects unknown options and commands, and suggests the closest known one.</summary>
 internal static class Misspelled
 {
-    /// <returns>The sentence; null where all options and commands exist.</returns>
+    /// <summary>Returns the error message for an unknown option or command, or null if all of them exist.</summary>
     public static string? In(ParseResult parsed)
     {
         var command = parsed.CommandResult.Command;
 
-        // What looks like an option and is none was taken for an argument; what follows "--" is one.
+        // The parser accepts an unknown option as an argument. Tokens after "--" really are arguments.
         var escaped = parsed
             .Tokens.SkipWhile(t => t.Type != TokenType.DoubleDash)
             .Select(t => t.Value)
             .ToHashSet(StringComparer.Ordinal);
         var arguments = parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(a => a.Tokens).Select(t => t.Value);
-        if (
-            arguments.Concat(parsed.UnmatchedTokens).FirstOrDefault(t => t.Length > 1 && t[0] == '-' && !escaped.Contains(t)) is
-            { } option
-        )
+        var option = arguments
+            .Concat(parsed.UnmatchedTokens)
+            .FirstOrDefault(t => t.Length > 1 && t[0] == '-' && !escaped.Contains(t));
+        if (option is not null)
         {
             var known = command
                 .Options.Concat(parsed.RootCommandResult.Command.Options)
@@ -28,14 +28,17 @@ internal static class Misspelled
             return $"'{option}' is not an option of '{FullName(command)}'.{DidYouMean(option, known)}";
         }
 
-        return command.Subcommands.Count > 0 && parsed.UnmatchedTokens is [var word, ..]
-            ? Path.Exists(word)
-                ? $"'{word}' is not a command. To scan it, run: spof scan {word}"
-                : $"'{word}' is not a command.{DidYouMean(word, command.Subcommands.Select(c => c.Name))}"
-            : null;
+        if (command.Subcommands.Count == 0 || parsed.UnmatchedTokens is not [var word, ..])
+        {
+            return null;
+        }
+
+        return Path.Exists(word)
+            ? $"'{word}' is not a command. To scan it, run: spof scan {word}"
+            : $"'{word}' is not a command.{DidYouMean(word, command.Subcommands.Select(c => c.Name))}";
     }
 
-    /// <summary>Such as "spof risk accept".</summary>
+    /// <summary>Returns the name of a command with its parent commands, such as "spof risk accept".</summary>
     public static string FullName(Command command) =>
         command is RootCommand ? "spof" : $"{FullName((Command)command.Parents.First())} {command.Name}";
 

@@ -3,11 +3,11 @@ using Spof.Analysis;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>Finds nodes by what users call them: id, alias, name, or a unique tail of an id.</summary>
+/// <summary>Looks up nodes by ID, alias, name, or a unique suffix of an ID.</summary>
 internal static class NodeSearch
 {
-    /// <summary>All wanted nodes; empty when the target lacks one of them.</summary>
-    /// <exception cref="UserError">A text fits several nodes of the target.</exception>
+    /// <summary>Returns all requested nodes, or an empty array if the target lacks any of them.</summary>
+    /// <exception cref="UserError">A name matches several nodes of the target.</exception>
     public static ImmutableArray<WantedLoss> FindAll(DeploymentTarget target, IEnumerable<string> wanted)
     {
         var nodes = ImmutableArray.CreateBuilder<WantedLoss>();
@@ -30,7 +30,7 @@ internal static class NodeSearch
         return nodes.ToImmutable();
     }
 
-    /// <summary>What is wrong when no target has all wanted nodes: some are in none, or each is in another one.</summary>
+    /// <summary>Creates the error for requested nodes that are unknown or that belong to different targets.</summary>
     public static UserError NotFound(IReadOnlyList<DeploymentTarget> targets, IReadOnlyList<string> wanted)
     {
         var unknown = wanted
@@ -48,7 +48,7 @@ internal static class NodeSearch
         return new UserError($"No component is named {Quoted(unknown)}{suggestion}{end}{PathOptions.SuggestFolder(unknown)}");
     }
 
-    /// <summary>What is wrong when no target that has the nodes knows all wanted fixes.</summary>
+    /// <summary>Creates the error for requested fixes that no target with the failed nodes supports.</summary>
     public static UserError NoFix(
         SystemModel system,
         IReadOnlyList<DeploymentTarget> targets,
@@ -62,7 +62,7 @@ internal static class NodeSearch
         );
     }
 
-    /// <summary>Splits <c>web=1</c>; null for a text without a number of instances.</summary>
+    /// <summary>Splits a text such as <c>web=1</c> into name and instance count. Returns null if it has no count.</summary>
     private static (string Name, string Instances)? Split(string text) =>
         text.LastIndexOf('=') is > 0 and var at ? (text[..at], text[(at + 1)..]) : null;
 

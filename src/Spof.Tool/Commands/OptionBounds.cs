@@ -3,10 +3,10 @@ using System.Globalization;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>Least values of options.</summary>
+/// <summary>Adds range validation to numeric options.</summary>
 internal static class OptionBounds
 {
-    /// <summary>Makes anything but a number from <paramref name="least"/> on an error of the command line.</summary>
+    /// <summary>Reports a command-line error unless the value is a number of at least <paramref name="least"/>.</summary>
     public static void AtLeast<T>(this Option<T> option, int least) =>
         option.Validators.Add(result =>
         {

@@ -3,7 +3,7 @@ using Spof.Tool.Output;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>Options that say what is written of an assessment, and where.</summary>
+/// <summary>The command-line options that select which reports are written, and where.</summary>
 internal sealed class OutputOptions
 {
     private readonly Option<string[]> _output = new("--output", "-o")
@@ -36,10 +36,10 @@ internal sealed class OutputOptions
                 "When to write a pull request comment: changed, worse, always. Otherwise the comment is empty. Default: changed.",
         }.AcceptOnlyFromAmong("changed", "worse", "always");
 
-    /// <summary>Returns where each output goes.</summary>
+    /// <summary>Returns the format and destination of each requested output.</summary>
     /// <param name="parsed">The command line.</param>
     /// <param name="root">The scanned root; null for none.</param>
-    /// <exception cref="UserError">An output is invalid, or a link leads it out of its repository.</exception>
+    /// <exception cref="UserError">An output is invalid, or a symbolic link points outside its repository.</exception>
     public IReadOnlyList<OutputTarget> Targets(ParseResult parsed, string? root = null)
     {
         var targets = OutputTarget.ParseAll(

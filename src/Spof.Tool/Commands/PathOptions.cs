@@ -2,10 +2,12 @@ using System.CommandLine;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>The folder, solution or project that a command reads. Users give it as the last argument or as <c>--path</c>.</summary>
+/// <summary>
+/// The folder, solution or project that a command reads. Users give it as the last argument or as <c>--path</c>.
+/// </summary>
 /// <param name="names">
-/// An optional or repeatable argument before the path, such as the components of <c>fail</c>; null if the command has none. The parser
-/// cannot tell its values from the path, so <see cref="IsPath"/> decides.
+/// An optional or repeatable argument before the path, such as the components of <c>fail</c>; null if the command has none.
+/// The parser cannot tell its values from the path, so <see cref="IsPath"/> decides.
 /// </param>
 internal sealed class PathOptions(Argument? names = null)
 {
@@ -63,10 +65,11 @@ internal sealed class PathOptions(Argument? names = null)
     private IEnumerable<string> GetWords(ParseResult parsed) =>
         names is null ? [] : parsed.GetResult(names)?.Tokens.Select(token => token.Value) ?? [];
 
-    /// <summary>
-    /// A plain word is always a name, because components and projects often share their name with a folder. Component ids and Git refs
-    /// contain slashes too, so a relative path counts only if it exists or starts with a dot.
-    /// </summary>
+    /// <summary>Determines whether a command-line token is a path rather than a name.</summary>
+    /// <remarks>
+    /// A plain word is always a name, because components and projects often share their name with a folder. Component IDs and Git
+    /// refs contain slashes too, so a relative path counts only if it exists or starts with a dot.
+    /// </remarks>
     private static bool IsPath(string word)
     {
         if (File.Exists(word))

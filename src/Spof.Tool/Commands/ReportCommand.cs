@@ -3,7 +3,7 @@ using Spof.Tool.Output;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof report</c>: draws the result of a scan once more.</summary>
+/// <summary>The <c>spof report</c> command, which writes reports from the stored result of a scan.</summary>
 internal static class ReportCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)

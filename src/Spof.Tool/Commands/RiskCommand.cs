@@ -10,7 +10,7 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof risk</c>: who takes which risk, why, and until when.</summary>
+/// <summary>The <c>spof risk</c> command, which accepts, lists, renews and prunes accepted risks.</summary>
 internal static class RiskCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr) =>
@@ -97,25 +97,30 @@ internal static class RiskCommand
                 throw new UserError("A finding about a change is accepted in .spof/risks.yml. Omit --where.");
             }
 
-            var added =
-                !isInline ? RiskEdits.Entry(finding, taken, scope)
-                : scope.Length == 0 ? RiskEdits.Comment(finding, taken)
-                : throw new UserError(
+            if (isInline && scope.Length > 0)
+            {
+                throw new UserError(
                     "An inline comment accepts the risk for all entry points. Omit --where to use --entry-point."
                 );
+            }
+
+            var added = isInline ? RiskEdits.Comment(finding, taken) : RiskEdits.Entry(finding, taken, scope);
+            var searchRoot = isMerged ? request.Folder : request.Root;
             var file = isInline
                 ? Path.GetFullPath(finding.Place!.At.Path, request.Folder)
-                : RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, isMerged ? request.Folder : request.Root);
+                : RisksFile.Locate(parsed.GetValue(source.Scan.Config), request.Folder, searchRoot);
             if (!parsed.GetValue(dryRun))
             {
+                var failureReason =
+                    scope.Length > 0
+                        ? "The finding also affects entry points that --entry-point does not name."
+                        : "A scan would not match the acceptance to this finding.";
                 await TryOutAsync(
                     request.Root,
                     file,
                     text => isInline ? LineEdits.Insert(text, finding.Place!.At.Line, added) : LineEdits.Append(text, added),
                     async () => (await AgainAsync()).Findings.Any(f => f.Fingerprint == finding.Fingerprint && f.IsAccepted),
-                    scope.Length > 0
-                        ? "The finding also affects entry points that --entry-point does not name."
-                        : "A scan would not match the acceptance to this finding."
+                    failureReason
                 );
             }
 
@@ -154,7 +159,7 @@ internal static class RiskCommand
                     return SystemAnalyzer.JudgeByRepositories(assessment, [], risks, request.Today);
                 }
 
-                // Only the stored comparison has the findings about a change.
+                // Findings about a change exist only in the stored comparison, so a new scan would not report them.
                 var changed = source.Request(parsed);
                 return ChangeRules.Contains(finding.RuleId)
                     ? SystemAnalyzer.JudgeBySettings(assessment, changed.Settings, changed.Risks, changed.Today)
@@ -223,11 +228,13 @@ internal static class RiskCommand
                 parsed.GetValue(id)!,
                 source.Next(parsed)
             );
-            var taken = (
-                Array.FindAll(found, f => f.Acceptance is not null) is [_, ..] accepted
-                    ? One(accepted, parsed.GetValue(id)!)
-                    : throw new UserError("This risk is not accepted. Run 'spof risk accept' first.")
-            ).Acceptance!;
+            var acceptedFindings = Array.FindAll(found, f => f.Acceptance is not null);
+            if (acceptedFindings.Length == 0)
+            {
+                throw new UserError("This risk is not accepted. Run 'spof risk accept' first.");
+            }
+
+            var taken = One(acceptedFindings, parsed.GetValue(id)!).Acceptance!;
             var file = Path.GetFullPath(taken.At.Path, request.Folder);
             RepositoryFile.Write(request.Root, file, RiskEdits.Renew(RepositoryFile.Read(request.Root, file), taken, day));
             var shown = RepositoryFile.Shown(file);
@@ -340,7 +347,11 @@ internal static class RiskCommand
         }
     }
 
-    /// <summary>What is about a part of that name comes before what stops an entry point of that name, and notes count only where there is nothing else.</summary>
+    /// <summary>Selects the one finding that a name refers to, or throws if the name is ambiguous.</summary>
+    /// <remarks>
+    /// Findings about a component of that name are preferred to findings that affect an entry point of that name. Warnings and
+    /// errors are preferred to notes.
+    /// </remarks>
     private static Finding One(Finding[] found, string name) =>
         found.GroupBy(f => (f.NodeName == name, f.Level >= FindingLevel.Warning)).MaxBy(same => same.Key)!.ToArray() switch
         {
@@ -350,7 +361,7 @@ internal static class RiskCommand
             ),
         };
 
-    /// <summary>Changes a file, and puts it back unless the change has done what it is for.</summary>
+    /// <summary>Edits a file and restores its previous content unless <paramref name="works"/> returns true.</summary>
     private static async Task TryOutAsync(
         string root,
         string file,
@@ -363,9 +374,14 @@ internal static class RiskCommand
         var changed = change(before);
         using var undo = new ExitCleanup(Undo);
         RepositoryFile.Write(root, file, changed);
-        isKept = await works() ? true : throw new UserError($"Nothing was written. {otherwise}");
+        if (!await works())
+        {
+            throw new UserError($"Nothing was written. {otherwise}");
+        }
 
-        // A file that an editor has saved in the meantime stays as it is.
+        isKept = true;
+
+        // Does not restore a file that an editor has saved in the meantime.
         void Undo()
         {
             if (isKept || RepositoryFile.Read(root, file) != changed)

@@ -3,7 +3,7 @@ using Spof.Linking;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof routes</c>: what starts work in the programs, and what each of it needs.</summary>
+/// <summary>The <c>spof routes</c> command, which lists the dependencies of each route, consumer and job.</summary>
 internal static class RoutesCommand
 {
     public static Command Create(TextWriter stdout, TextWriter stderr)

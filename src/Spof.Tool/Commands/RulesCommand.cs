@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof rules</c>: lists all rules.</summary>
+/// <summary>The <c>spof rules</c> command, which lists all rules.</summary>
 internal static class RulesCommand
 {
     public static Command Create(TextWriter stdout)

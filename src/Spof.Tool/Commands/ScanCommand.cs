@@ -7,7 +7,7 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof scan</c>: read, link, analyse, report, gate.</summary>
+/// <summary>The <c>spof scan</c> command, which analyzes a repository, writes the reports and applies the gate.</summary>
 internal static class ScanCommand
 {
     public static Option<string?> FailOnOption() =>
@@ -60,7 +60,7 @@ internal static class ScanCommand
                 var targets = outputs.Targets(parsed, place.Root);
                 var detail = options.Detail(parsed);
                 var isSilent = options.IsSilent(parsed);
-                var kept = KeptBefore();
+                var kept = CreateOutputCache();
                 if (kept?.Show(stdout, stderr) is { } exitCode)
                 {
                     return exitCode;
@@ -73,7 +73,7 @@ internal static class ScanCommand
                 using var reports = drawn;
                 progress.Clear();
 
-                // A limit on CPU time or memory may not apply to the next scan.
+                // Incomplete results are not cached: a limit on CPU time or memory may not apply to the next scan.
                 if (kept is null || !isComplete)
                 {
                     WriteAnswer(stdout, stderr);
@@ -142,29 +142,36 @@ internal static class ScanCommand
                     );
                 }
 
-                // Only where nothing but the screen is written, and where no input lies outside of the root.
-                KeptScreen? KeptBefore() =>
-                    !parsed.GetValue(options.NoCache)
-                    && CacheLocation.Folder(place.Root) is { } folder
-                    && detail != TextDetail.Diagnostic
+                // The output is cached only if it all goes to the console and no input can be outside the root.
+                bool CanCacheOutput() =>
+                    detail != TextDetail.Diagnostic
                     && targets.All(t => t.Path is OutputTarget.Stdout or OutputTarget.Stderr && t.Format != OutputFormat.Opsa)
                     && !parsed.GetValue(options.Exact)
                     && !parsed.GetValue(options.Restore)
                     && parsed.GetValue(options.BinaryLog) is null
                     && parsed.GetValue(options.Config) is null
                     && parsed.GetValue(options.TimeLimit) is null
-                    && !baselines.IsNamed(parsed)
-                        ? new KeptScreen(
-                            folder,
-                            place,
-                            [
-                                .. parsed.Tokens.Select(t => t.Value),
-                                $"{options.Today(parsed):O}",
-                                .. targets.Select(t => $"{ScreenOf(t)}"),
-                            ],
-                            cancellationToken
-                        )
-                        : null;
+                    && !baselines.IsNamed(parsed);
+
+                KeptScreen? CreateOutputCache()
+                {
+                    if (
+                        parsed.GetValue(options.NoCache)
+                        || CacheLocation.Folder(place.Root) is not { } folder
+                        || !CanCacheOutput()
+                    )
+                    {
+                        return null;
+                    }
+
+                    string[] keyParts =
+                    [
+                        .. parsed.Tokens.Select(t => t.Value),
+                        $"{options.Today(parsed):O}",
+                        .. targets.Select(t => $"{ScreenOf(t)}"),
+                    ];
+                    return new KeptScreen(folder, place, keyParts, cancellationToken);
+                }
 
                 Screen ScreenOf(OutputTarget target) => outputs.ScreenOf(parsed, target, stdout, stderr);
             }

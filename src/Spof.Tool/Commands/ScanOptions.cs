@@ -10,16 +10,16 @@ using Spof.Tool.Settings;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>Options that say what is scanned and how; shared by every command that scans.</summary>
+/// <summary>The command-line options that select what is scanned and how. Every command that scans shares them.</summary>
 internal sealed class ScanOptions
 {
     private const string VerbosityName = "--verbosity";
     private const string Diagnostic = "diagnostic";
 
-    /// <summary>What is scanned.</summary>
+    /// <summary>The options that select the folder, solution or project to scan.</summary>
     public PathOptions Input { get; }
 
-    /// <summary>How the answer is written.</summary>
+    /// <summary>The options that select the format of standard output.</summary>
     public FormatOptions Output { get; }
 
     public Option<string?> Root { get; } =
@@ -136,7 +136,7 @@ internal sealed class ScanOptions
 
     public Option<bool> NoCache { get; } = new("--no-cache") { Description = "Do not read or write the scan cache." };
 
-    /// <summary>For measuring what following the routes costs.</summary>
+    /// <summary>A hidden option that skips route analysis, used to measure how much time that analysis takes.</summary>
     public Option<bool> NoRoutes { get; } = new("--no-routes") { Hidden = true };
 
     public Option<bool> IgnoreAcceptances { get; } =
@@ -238,46 +238,56 @@ internal sealed class ScanOptions
                 _ => TextDetail.Minimal,
             };
 
-    /// <summary>True when nothing but the answer is wanted: no progress and no closing line.</summary>
+    /// <summary>Determines whether progress and the closing gate line are suppressed.</summary>
     public bool IsSilent(ParseResult parsed) => parsed.GetValue(NoLogo) || Detail(parsed) == TextDetail.Quiet;
 
-    /// <summary>True when the command asks for what a maintainer needs, such as a stack trace.</summary>
+    /// <summary>Determines whether diagnostic verbosity is requested, which adds details such as stack traces.</summary>
     public static bool IsDiagnostic(ParseResult parsed) =>
         parsed.CommandResult.Command.Options.OfType<Option<string>>().FirstOrDefault(o => o.Name == VerbosityName)
             is { } verbosity
         && parsed.GetValue(verbosity) is Diagnostic or "diag";
 
-    /// <summary>The commands that lead on from this scan, with the options that decided its answer.</summary>
+    /// <summary>Creates the follow-up commands that reports suggest, with the options that affect this scan's result.</summary>
     /// <param name="parsed">The command line.</param>
     /// <param name="resultFile">The spof.json that the scan writes; null for none.</param>
     public NextCommands Next(ParseResult parsed, string? resultFile)
     {
         var path = Input.GetPath(parsed);
-        var options = new[] { Root, Config, Environment, Target, BinaryLog, Now, LimitFactor }
+        var singleValueOptions = new[] { Root, Config, Environment, Target, BinaryLog, Now, LimitFactor }
             .Where(o => parsed.GetValue(o) is not null)
-            .Select(o => (o.Name, parsed.GetValue(o)))
-            .Concat(
-                new[] { Values, Set, SetString, SetJson, SetFile, SetLiteral, VariableFiles, Variables, Parameters }.SelectMany(
-                    o => parsed.GetValue(o) ?? [],
-                    (o, given) => (o.Name, (string?)WithoutSecrets(given))
-                )
-            )
-            .Concat(
-                new[] { NoConfig, Exact, IgnoreAcceptances }.Where(o => parsed.GetValue(o)).Select(o => (o.Name, (string?)null))
-            )
-            .Concat(
-                parsed.GetValue(Load) is var load and not 1m ? [(Load.Name, load.ToString(CultureInfo.InvariantCulture))] : []
-            );
+            .Select(o => (o.Name, parsed.GetValue(o)));
+        var repeatableOptions = new[]
+        {
+            Values,
+            Set,
+            SetString,
+            SetJson,
+            SetFile,
+            SetLiteral,
+            VariableFiles,
+            Variables,
+            Parameters,
+        }.SelectMany(o => parsed.GetValue(o) ?? [], (o, value) => (o.Name, (string?)WithoutSecrets(value)));
+        var flags = new[] { NoConfig, Exact, IgnoreAcceptances }
+            .Where(o => parsed.GetValue(o))
+            .Select(o => (o.Name, (string?)null));
+        var options = singleValueOptions.Concat(repeatableOptions).Concat(flags);
+        if (parsed.GetValue(Load) is var load and not 1m)
+        {
+            options = options.Append((Load.Name, load.ToString(CultureInfo.InvariantCulture)));
+        }
+
         return new NextCommands(path == "." ? null : path, resultFile, [.. options]);
     }
 
-    /// <summary>The same scan of what the system was before.</summary>
+    /// <summary>Creates an object that scans an earlier revision of the repository with the same options.</summary>
     public EarlierState Earlier(ParseResult parsed, CancellationToken cancellationToken) =>
         new(Place(parsed).Root, copy => Request(parsed, copy), cancellationToken);
 
+    /// <summary>Creates the scan request from the command line, the configuration file and the accepted risks.</summary>
     /// <param name="parsed">The command line.</param>
-    /// <param name="copy">A folder that is read in place of the root; null for none.</param>
-    /// <exception cref="UserError">The path does not exist, or the configuration is wrong.</exception>
+    /// <param name="copy">A folder with an earlier revision, which is read instead of the root; null for none.</param>
+    /// <exception cref="UserError">The path does not exist, or the configuration is invalid.</exception>
     public ScanRequest Request(ParseResult parsed, string? copy = null)
     {
         var (folder, projectFile, root) = Place(parsed);
@@ -295,48 +305,15 @@ internal sealed class ScanOptions
         var noConfig = parsed.GetValue(NoConfig);
         var today = Today(parsed);
         var settings = noConfig ? SpofSettings.Default : ReadStatements(SettingsFile.Load);
-        var deployments = settings.Deployments with
-        {
-            Values = [.. (parsed.GetValue(Values) ?? []).Select(file => ScannedFile(Values, file, folder))],
-            Set = [.. parsed.GetValue(Set) ?? []],
-            SetString = [.. parsed.GetValue(SetString) ?? []],
-            SetJson = [.. parsed.GetValue(SetJson) ?? []],
-            SetFile =
-            [
-                .. (parsed.GetValue(SetFile) ?? [])
-                    .SelectMany(list => list.Split(','))
-                    .Select(given =>
-                        given.Split('=', 2) is [var key, var file]
-                            ? $"{key}={ScannedFile(SetFile, file, folder)}"
-                            : throw new UserError($"{SetFile.Name} must have the form key=file.")
-                    ),
-            ],
-            SetLiteral = [.. parsed.GetValue(SetLiteral) ?? []],
-            VariableFiles = [.. (parsed.GetValue(VariableFiles) ?? []).Select(file => ScannedFile(VariableFiles, file, folder))],
-            Variables =
-            [
-                .. (parsed.GetValue(Variables) ?? []).Select(given =>
-                    given.Contains('=') ? given : throw new UserError($"{Variables.Name} must have the form name=value.")
-                ),
-            ],
-            Parameters =
-            [
-                .. settings.Deployments.Parameters,
-                .. (parsed.GetValue(Parameters) ?? []).Select(given =>
-                    given.Contains('=') ? given : ScannedFile(Parameters, given, folder)
-                ),
-            ],
-        };
+        var effectiveSettings = ApplyDeploymentOptions(parsed, settings, folder);
+        var mappedProjectFile = projectFile is not null && File.Exists(InCopy(projectFile)) ? InCopy(projectFile) : null;
         return new ScanRequest
         {
             Folder = InCopy(folder),
-            ProjectFile = projectFile is not null && File.Exists(InCopy(projectFile)) ? InCopy(projectFile) : null,
+            ProjectFile = mappedProjectFile,
             Root = InCopy(root),
-            Settings = settings with { Deployments = deployments },
-            Risks =
-                parsed.GetValue(IgnoreAcceptances) ? AcceptedRisks.None with { IsIgnored = true }
-                : noConfig ? AcceptedRisks.None
-                : ReadStatements((file, from, upTo) => RisksFile.Load(file, from, upTo, today)),
+            Settings = effectiveSettings,
+            Risks = LoadRisks(),
             Today = today,
             LimitFactor = LimitFactorOption.GetFactor(parsed, LimitFactor),
             Environment = parsed.GetValue(Environment),
@@ -346,10 +323,23 @@ internal sealed class ScanOptions
             Restores = parsed.GetValue(Restore),
             SkipsEntries = parsed.GetValue(NoRoutes),
             CacheFolder = parsed.GetValue(NoCache) ? null : CacheLocation.Folder(root),
-            BinaryLog = parsed.GetValue(BinaryLog) is { } log && copy is null ? ExistingFile(log, BinaryLog.Name) : null,
+            BinaryLog = GetBinaryLog(),
         };
 
-        // Where that of an earlier commit is wrong, today's stands in: else no change could mend it.
+        string? GetBinaryLog() =>
+            parsed.GetValue(BinaryLog) is { } log && copy is null ? ExistingFile(log, BinaryLog.Name) : null;
+
+        AcceptedRisks LoadRisks()
+        {
+            if (parsed.GetValue(IgnoreAcceptances))
+            {
+                return AcceptedRisks.None with { IsIgnored = true };
+            }
+
+            return noConfig ? AcceptedRisks.None : ReadStatements((file, from, upTo) => RisksFile.Load(file, from, upTo, today));
+        }
+
+        // If the file of an earlier commit is invalid, the current file is used. Otherwise no change could fix the error.
         T ReadStatements<T>(Func<string?, string, string, T> read)
         {
             try
@@ -363,7 +353,35 @@ internal sealed class ScanOptions
         }
     }
 
-    /// <summary>The scanned folder, the solution or project when one was named, and the root of the repository.</summary>
+    /// <summary>Returns the settings with the Helm, Terraform and template options of the command line applied.</summary>
+    private SpofSettings ApplyDeploymentOptions(ParseResult parsed, SpofSettings settings, string folder)
+    {
+        var deployments = settings.Deployments with
+        {
+            Values = [.. (parsed.GetValue(Values) ?? []).Select(file => ScannedFile(Values, file, folder))],
+            Set = [.. parsed.GetValue(Set) ?? []],
+            SetString = [.. parsed.GetValue(SetString) ?? []],
+            SetJson = [.. parsed.GetValue(SetJson) ?? []],
+            SetFile = [.. (parsed.GetValue(SetFile) ?? []).SelectMany(list => list.Split(',')).Select(ResolveFileAssignment)],
+            SetLiteral = [.. parsed.GetValue(SetLiteral) ?? []],
+            VariableFiles = [.. (parsed.GetValue(VariableFiles) ?? []).Select(file => ScannedFile(VariableFiles, file, folder))],
+            Variables = [.. (parsed.GetValue(Variables) ?? []).Select(ValidateVariable)],
+            Parameters = [.. settings.Deployments.Parameters, .. (parsed.GetValue(Parameters) ?? []).Select(ResolveParameter)],
+        };
+        return settings with { Deployments = deployments };
+
+        string ResolveFileAssignment(string assignment) =>
+            assignment.Split('=', 2) is [var key, var file]
+                ? $"{key}={ScannedFile(SetFile, file, folder)}"
+                : throw new UserError($"{SetFile.Name} must have the form key=file.");
+
+        string ValidateVariable(string assignment) =>
+            assignment.Contains('=') ? assignment : throw new UserError($"{Variables.Name} must have the form name=value.");
+
+        string ResolveParameter(string value) => value.Contains('=') ? value : ScannedFile(Parameters, value, folder);
+    }
+
+    /// <summary>Returns the scanned folder, the solution or project file if one was specified, and the repository root.</summary>
     /// <exception cref="UserError">The path does not exist or is not below the root.</exception>
     public (string Folder, string? ProjectFile, string Root) Place(ParseResult parsed)
     {
@@ -375,7 +393,7 @@ internal sealed class ScanOptions
             throw new UserError($"The path '{path}' does not exist.");
         }
 
-        // A project of another language passes: what lies around it is read, and the reader of C# says what it does not read.
+        // Projects in other languages are allowed: the files around them are read, and the C# reader reports what it skips.
         if (isFile && !PathOptions.IsProjectFile(full))
         {
             throw new UserError($"'{path}' is not a folder, a solution or a C# project.");
@@ -394,15 +412,26 @@ internal sealed class ScanOptions
         return (folder, isFile ? full : null, root);
     }
 
-    /// <summary>Of what is handed to a chart or a template, only files, counts and switches are shown again.</summary>
-    public static string WithoutSecrets(string assignments) =>
-        assignments.StartsWith('{') ? "…"
-        : !assignments.Contains('=') ? assignments
-        : assignments
+    /// <summary>
+    /// Masks values of a chart or template that may be secrets. File names, small counts and Booleans are kept.
+    /// </summary>
+    public static string WithoutSecrets(string assignments)
+    {
+        if (assignments.StartsWith('{'))
+        {
+            return "…";
+        }
+
+        if (!assignments.Contains('='))
+        {
+            return assignments;
+        }
+
+        var isSafeToShow = assignments
             .Split(',')
-            .All(a => a.Split('=') is [_, var value] && (bool.TryParse(value, out _) || byte.TryParse(value, out _)))
-            ? assignments
-        : assignments.Split('=')[0] + "=…";
+            .All(a => a.Split('=') is [_, var value] && (bool.TryParse(value, out _) || byte.TryParse(value, out _)));
+        return isSafeToShow ? assignments : assignments.Split('=')[0] + "=…";
+    }
 
     private static string ScannedFile(Option option, string path, string folder) =>
         ExistingFile(path, option.Name) is var full && ScanRoot.IsBelow(folder, full)
@@ -412,7 +441,7 @@ internal sealed class ScanOptions
     private static string ExistingFile(string path, string option) =>
         File.Exists(path) ? NamedPath.Check(path) : throw new UserError($"{option}: '{path}' does not exist.");
 
-    /// <summary>The day of the scan: as asked for, else that of a reproducible build, else today.</summary>
+    /// <summary>Returns the date of the scan: <c>--now</c>, else <c>SOURCE_DATE_EPOCH</c>, else the current UTC date.</summary>
     public DateOnly Today(ParseResult parsed)
     {
         var utc =

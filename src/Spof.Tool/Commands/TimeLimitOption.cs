@@ -4,7 +4,7 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>The option <c>--time-limit</c>, and answers that keep to it.</summary>
+/// <summary>Creates the <c>--time-limit</c> option and runs commands within that timeout.</summary>
 internal static class TimeLimitOption
 {
     public static Option<int?> Create()
@@ -30,14 +30,14 @@ internal static class TimeLimitOption
         return option;
     }
 
-    /// <summary>A day; timers cannot count much further than three weeks.</summary>
+    /// <summary>The maximum timeout, one day. Timers do not support much more than three weeks.</summary>
     private const int Longest = 24 * 60 * 60;
 
-    /// <summary>Sets what a command answers: all of it, or nothing when the time is up before it is known.</summary>
+    /// <summary>Sets the action of a command. Its output is buffered, so that nothing is written if it times out.</summary>
     /// <param name="command">The command.</param>
-    /// <param name="limit">Its option.</param>
-    /// <param name="stdout">Where the answer goes.</param>
-    /// <param name="answer">Writes the answer and gives the exit code.</param>
+    /// <param name="limit">The timeout option of the command.</param>
+    /// <param name="stdout">The writer that receives the buffered output.</param>
+    /// <param name="answer">Writes the output and returns the exit code.</param>
     public static void SetAnswer(
         this Command command,
         Option<int?> limit,

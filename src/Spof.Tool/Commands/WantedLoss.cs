@@ -3,14 +3,14 @@ using Spof.Analysis;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>A node that the user takes away, whole or, as <c>web=1</c>, with so many of its instances.</summary>
-/// <param name="Id">Id of the component or domain.</param>
-/// <param name="Name">What the user calls it.</param>
-/// <param name="Instances">How many instances, as written; null for the whole.</param>
+/// <summary>A failure that the user wants to simulate: a whole node, or some of its instances, as in <c>web=1</c>.</summary>
+/// <param name="Id">The ID of the component or failure domain.</param>
+/// <param name="Name">The name that the user typed.</param>
+/// <param name="Instances">The number of failed instances as the user typed it; null if the whole node fails.</param>
 internal sealed record WantedLoss(string Id, string Name, string? Instances = null)
 {
-    /// <summary>Why so many instances of it cannot be lost; null when they can.</summary>
-    /// <param name="target">The target, with all fixes made that are tried out: they may add instances.</param>
+    /// <summary>Returns an error message if the requested number of instances cannot fail; otherwise, null.</summary>
+    /// <param name="target">The deployment target with all simulated fixes applied, because they may add instances.</param>
     public string? ProblemIn(DeploymentTarget target)
     {
         if (Instances is null)
@@ -28,7 +28,7 @@ internal sealed record WantedLoss(string Id, string Name, string? Instances = nu
             return $"'{Name}' can only fail as a whole. Write {Name}.";
         }
 
-        // Of an autoscaled component only the lower bound is sure to run, and what stops is judged by it.
+        // An autoscaled component is only guaranteed to run its minimum number of instances, so the analysis uses that.
         var most = component.Instances.Min ?? component.Instances.Max;
         if (Number is > 0 and var number && !(number > most))
         {
@@ -40,14 +40,16 @@ internal sealed record WantedLoss(string Id, string Name, string? Instances = nu
             return $"'{Name}' has {Counted(component.Instances)}, so no instance can fail.";
         }
 
-        var range =
-            most is null ? " or more"
-            : most > 1 ? $" to {Name}={most}"
-            : "";
+        var range = most switch
+        {
+            null => " or more",
+            > 1 => $" to {Name}={most}",
+            _ => "",
+        };
         return $"'{Name}' has {Counted(component.Instances)}. Write {Name}=1{range}.";
     }
 
-    /// <summary>The loss, where there is no problem with it.</summary>
+    /// <summary>Converts the request for the analysis. Call it only if <see cref="ProblemIn"/> returned null.</summary>
     public LostNode ToLostNode() => new(Id, Number);
 
     private int? Number =>

@@ -9,10 +9,10 @@ using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
 
-/// <summary><c>spof watch</c>: after each save, what it has changed.</summary>
+/// <summary>The <c>spof watch</c> command, which scans after each save and shows what changed.</summary>
 internal static class WatchCommand
 {
-    /// <summary>An editor saves in several steps.</summary>
+    /// <summary>The delay between a file change and the scan, because editors save a file in several steps.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromMilliseconds(50);
 
     public static Command Create(TextWriter stdout, TextWriter stderr)
@@ -53,7 +53,7 @@ internal static class WatchCommand
                         var compared = Comparison.Compare(now, BaselineBuilder.Build(before));
                         if (compared.Changes!.Broken is [var broken, ..])
                         {
-                            // A file that is half written hides findings; it does not cure them.
+                            // A partly written file hides findings, which must not be reported as fixed.
                             throw new UserError($"{broken.At}: {broken.Reason}");
                         }
 
@@ -111,7 +111,7 @@ internal static class WatchCommand
         watcher.Deleted += OnChange;
         watcher.Renamed += OnChange;
 
-        // Too many changes at once to be told one by one.
+        // The watcher raises an error when there are too many changes to report individually.
         watcher.Error += (_, _) => saved();
         watcher.EnableRaisingEvents = true;
         return watcher;

@@ -6,40 +6,36 @@ using Spof.Model.Json;
 
 namespace Spof.Tool.Fleets;
 
-/// <summary>What became of one repository.</summary>
+/// <summary>The result of scanning one repository of a fleet.</summary>
 internal enum Outcome
 {
     Scanned,
 
-    /// <summary>Its fragment is of the same files, options and tool.</summary>
+    /// <summary>The scan was skipped because the existing fragment was built from the same files, options and tool.</summary>
     Unchanged,
 
-    /// <summary>It could not be read; its fragment says so.</summary>
+    /// <summary>The repository could not be read. Its fragment records the error.</summary>
     Failed,
 
-    /// <summary>Its result could not be written, so that it has to be scanned again.</summary>
+    /// <summary>The result could not be written, so the repository must be scanned again.</summary>
     Lost,
 }
 
-/// <summary>Scans repositories, each in a process of its own: one that takes all time or memory costs no other.</summary>
-/// <param name="work">Where the results go.</param>
-/// <param name="options">Options of <c>spof fragment</c> that decide the answer.</param>
-/// <param name="seconds">Time that each step for one repository may take.</param>
-/// <param name="resumes">True to leave what is done as it is.</param>
+/// <summary>Scans each repository in a separate process, so that one that exhausts time or memory affects no other.</summary>
+/// <param name="work">The folder that receives the results.</param>
+/// <param name="options">The options of <c>spof fragment</c> that affect the result.</param>
+/// <param name="seconds">The timeout of each step for one repository, in seconds.</param>
+/// <param name="resumes">True to skip repositories whose result is up to date.</param>
 internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds, bool resumes)
 {
-    /// <summary>In bytes; a disk with less counts as full.</summary>
+    /// <summary>The free space, in bytes, below which a disk is considered full.</summary>
     private const int LeastSpace = 1024 * 1024;
 
-    /// <summary>This tool. The portable package has no executable of its own.</summary>
-    private static readonly string[] Tool =
-        Path.Join(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? "spof.exe" : "spof") is var own && File.Exists(own)
-            ? [own]
-        : Path.Join(AppContext.BaseDirectory, "spof.dll") is var assembly && File.Exists(assembly)
-            ? [Environment.ProcessPath!, assembly]
-        : [Environment.ProcessPath!];
+    /// <summary>The command line that starts this tool.</summary>
+    private static readonly string[] ToolCommand = GetToolCommand();
 
-    /// <returns>What became of it, and the time or the reason.</returns>
+    /// <summary>Scans one repository and stores its fragment, log and status.</summary>
+    /// <returns>The outcome, and either the elapsed time or the error message.</returns>
     public async Task<(Outcome Outcome, string Detail)> RunAsync(ListedRepository repository, CancellationToken cancellationToken)
     {
         var (time, log) = (Stopwatch.StartNew(), new StringWriter { NewLine = "\n" });
@@ -50,7 +46,7 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
             using var fragment = new MemoryStream();
             try
             {
-                key = await KeyAsync(repository, log, cancellationToken);
+                key = await ComputeKeyAsync(repository, log, cancellationToken);
                 if (resumes && work.StatusOf(repository.Name)?.Key == key)
                 {
                     return (Outcome.Unchanged, "");
@@ -85,22 +81,40 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
         }
     }
 
-    /// <summary>Of an address its commit, which is asked for without a clone; of a folder all its files, for they need not be committed.</summary>
-    private async Task<string> KeyAsync(ListedRepository repository, TextWriter log, CancellationToken cancellationToken) =>
-        repository.IsRemote
-            ? RepositoryContent.KeyOf(
-                options,
-                [
-                    await RunAsync(
-                        ["git", "ls-remote", "--", repository.Source, "HEAD"],
-                        "Git could not reach the repository",
-                        log,
-                        cancellationToken
-                    ),
-                ]
-            )
-        : CanList(repository.Source) ? new RepositoryContent(repository.Source, cancellationToken).KeyOf(options)
-        : throw new UserError("the source is not a readable folder");
+    private static string[] GetToolCommand()
+    {
+        var executable = Path.Join(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? "spof.exe" : "spof");
+        if (File.Exists(executable))
+        {
+            return [executable];
+        }
+
+        // The portable package has no executable of its own.
+        var assembly = Path.Join(AppContext.BaseDirectory, "spof.dll");
+        return File.Exists(assembly) ? [Environment.ProcessPath!, assembly] : [Environment.ProcessPath!];
+    }
+
+    /// <summary>
+    /// Computes the cache key of a repository. A remote repository is identified by its commit, which is queried without a clone.
+    /// A folder is identified by all its files, because they may not be committed.
+    /// </summary>
+    private async Task<string> ComputeKeyAsync(ListedRepository repository, TextWriter log, CancellationToken cancellationToken)
+    {
+        if (repository.IsRemote)
+        {
+            var head = await RunProcessAsync(
+                ["git", "ls-remote", "--", repository.Source, "HEAD"],
+                "Git could not reach the repository",
+                log,
+                cancellationToken
+            );
+            return RepositoryContent.KeyOf(options, [head]);
+        }
+
+        return CanList(repository.Source)
+            ? new RepositoryContent(repository.Source, cancellationToken).KeyOf(options)
+            : throw new UserError("the source is not a readable folder");
+    }
 
     private static bool CanList(string folder)
     {
@@ -119,11 +133,11 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
         using var temporary = new ScratchFolder("spof-fleet-");
         try
         {
-            // A clone is called like the repository, for Compose projects take their names from folders.
+            // The clone is named after the repository, because Compose derives project names from folder names.
             var folder = repository.IsRemote ? Path.Join(temporary.Path, "clone", repository.Name) : repository.Source;
             if (repository.IsRemote)
             {
-                await RunAsync(
+                await RunProcessAsync(
                     ["git", "clone", "--quiet", "--depth=1", "--", repository.Source, folder],
                     "Git could not clone the repository",
                     log,
@@ -132,9 +146,9 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
             }
 
             var file = Path.Join(temporary.Path, "fragment" + FragmentFile.Extension);
-            await RunAsync(
+            await RunProcessAsync(
                 [
-                    .. Tool,
+                    .. ToolCommand,
                     "fragment",
                     folder,
                     "--root",
@@ -156,14 +170,15 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
         }
         catch (UserError problem) when (new DriveInfo(temporary.Path).AvailableFreeSpace < LeastSpace)
         {
-            // No fault of the repository: else this machine would fail each that it is given, and end well.
+            // A full disk is not the repository's fault. Otherwise this worker would fail every repository and still exit with 0.
             throw new IOException($"the disk of '{Path.GetTempPath()}' is full", problem);
         }
     }
 
-    /// <summary>What a program writes to stdout. Its own words go to the log alone: they hold paths of this machine, and a reason goes into the result.</summary>
-    /// <exception cref="UserError">It fails, or does not end in time.</exception>
-    private async Task<string> RunAsync(
+    /// <summary>Runs a process and returns its standard output.</summary>
+    /// <remarks>Standard error goes only to the log, because it contains local paths that must not be in the result.</remarks>
+    /// <exception cref="UserError">The process fails or times out.</exception>
+    private async Task<string> RunProcessAsync(
         string[] command,
         string failure,
         TextWriter log,
@@ -195,7 +210,7 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
         }
     }
 
-    /// <exception cref="IOException">The program is not on this machine, which is no fault of the repository.</exception>
+    /// <exception cref="IOException">The program cannot be started on this machine.</exception>
     private static Process Start(string[] command, ScratchFolder? temporary)
     {
         var start = new ProcessStartInfo(command[0], command[1..])
@@ -217,7 +232,7 @@ internal sealed class FleetWorker(WorkFolder work, string[] options, int seconds
             start.Environment[OperatingSystem.IsWindows() ? "TMP" : "TMPDIR"] = temporary.Path;
         }
 
-        // What decides the answer stands in the options, and so in the key.
+        // Only the options may affect the result, because the cache key does not include environment variables.
         foreach (
             var variable in start.Environment.Keys.Where(name => name.StartsWith("SPOF_", StringComparison.Ordinal)).ToArray()
         )

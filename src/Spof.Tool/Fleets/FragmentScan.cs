@@ -8,17 +8,18 @@ using Spof.Tool.Settings;
 
 namespace Spof.Tool.Fleets;
 
-/// <summary>Makes the fragment of one repository.</summary>
+/// <summary>Scans one repository into a fragment, which can be merged with those of other repositories.</summary>
 internal static class FragmentScan
 {
-    /// <summary>In bytes; GitHub reads no CODEOWNERS of more than 3 MB.</summary>
+    /// <summary>The size limit for ownership files. GitHub ignores a CODEOWNERS file larger than 3 MB.</summary>
     private const int LargestOwnerFile = 3 * 1024 * 1024;
 
-    /// <param name="request">What to scan.</param>
-    /// <param name="name">What the repository is called among the others.</param>
-    /// <param name="options">The options that decide the answer, for the key.</param>
-    /// <param name="progress">Told after each project.</param>
-    /// <param name="cancellationToken">Stops it.</param>
+    /// <summary>Scans a repository and returns its serialized fragment.</summary>
+    /// <param name="request">The repository and settings to scan.</param>
+    /// <param name="name">The unique name of the repository in the merged system.</param>
+    /// <param name="options">The options that affect the result. They are part of the fragment's key.</param>
+    /// <param name="progress">Receives a report after each project; may be null.</param>
+    /// <param name="cancellationToken">Cancels the scan.</param>
     public static async Task<StoredFragment> RunAsync(
         ScanRequest request,
         string name,
@@ -55,12 +56,10 @@ internal static class FragmentScan
                 && SideFolders.PurposeOf(path) is Purpose.Product or Purpose.Tool
             select BackstageCatalog.Read(path, SettingsFile.Read(file, request.Root))
         ).ToArray();
-        var owners = new CodeOwners(
-            CodeOwners.Places.Select(place => Path.GetFullPath(place, request.Root)).FirstOrDefault(readable.Contains)
-                is { } first
-                ? SettingsFile.Read(first, request.Root)
-                : ""
-        );
+        var codeOwnersFile = CodeOwners
+            .Places.Select(place => Path.GetFullPath(place, request.Root))
+            .FirstOrDefault(readable.Contains);
+        var owners = new CodeOwners(codeOwnersFile is null ? "" : SettingsFile.Read(codeOwnersFile, request.Root));
         var fragment = open.ToFragment(
             head,
             found.Findings,

@@ -3,9 +3,11 @@ using Spof.Model.Json;
 
 namespace Spof.Tool.Fleets;
 
-/// <summary>The fragments in some files and folders, one for each repository. The same fragment twice is one; a file that is broken is a repository that was not read.</summary>
+/// <summary>Loads fragments from files and folders, one for each repository.</summary>
+/// <remarks>Identical fragments count as one. A corrupt file counts as a repository that could not be read.</remarks>
 internal static class FragmentSet
 {
+    /// <summary>Returns the fragments in the specified files and folders, by repository name.</summary>
     /// <exception cref="UserError">A path does not exist, or two fragments of one repository differ.</exception>
     public static Dictionary<string, StoredFragment> Read(IEnumerable<string> paths, ScanBudget budget)
     {
@@ -14,22 +16,28 @@ internal static class FragmentSet
             var same in paths.SelectMany(path => InPath(path, budget)).GroupBy(f => f.Head.Repository, StringComparer.Ordinal)
         )
         {
-            // An attempt that failed gives way to one that did not.
-            var read = same.Where(f => f.Head.Error is null).ToArray();
-            all.Add(
-                same.Key,
-                read.Length == 0 ? same.MinBy(f => f.Head.Error, StringComparer.Ordinal)!
-                    : read.Skip(1).All(f => f.Lines.Span.SequenceEqual(read[0].Lines.Span)) ? read[0]
-                    : throw new UserError(
-                        $"Two different fragments are named '{same.Key}'. Pass one of them with --changed, or give each repository a unique name."
-                    )
-            );
+            // A successful scan takes precedence over failed attempts.
+            var successful = same.Where(f => f.Head.Error is null).ToArray();
+            if (successful.Length == 0)
+            {
+                all.Add(same.Key, same.MinBy(f => f.Head.Error, StringComparer.Ordinal)!);
+                continue;
+            }
+
+            if (!successful.Skip(1).All(f => f.Lines.Span.SequenceEqual(successful[0].Lines.Span)))
+            {
+                throw new UserError(
+                    $"Two different fragments are named '{same.Key}'. Pass one of them with --changed, or give each repository a unique name."
+                );
+            }
+
+            all.Add(same.Key, successful[0]);
         }
 
         return all;
     }
 
-    /// <summary>One whose body cannot be read stands for a repository that was not.</summary>
+    /// <summary>Deserializes a fragment. If its body is corrupt, returns a fragment that records the failure.</summary>
     public static Fragment Open(StoredFragment stored)
     {
         try
@@ -49,28 +57,31 @@ internal static class FragmentSet
             return File.Exists(path) ? InFile(path, null, budget) : throw new UserError($"The path '{path}' does not exist.");
         }
 
-        // The folder of a fleet says which repositories there are to be, also where a worker has died before it came to them.
-        var work = new WorkFolder(path);
-        return work.Names() is { } names
-            ? names.SelectMany(name =>
-                File.Exists(work.FragmentOf(name))
-                    ? InFile(work.FragmentOf(name), name, budget)
+        // A fleet's work folder lists all expected repositories, including those that a crashed worker never reached.
+        var workFolder = new WorkFolder(path);
+        if (workFolder.Names() is { } names)
+        {
+            return names.SelectMany(name =>
+                File.Exists(workFolder.FragmentOf(name))
+                    ? InFile(workFolder.FragmentOf(name), name, budget)
                     : [Failed(name, "its scan has not finished")]
-            )
-            : Directory
-                .EnumerateFiles(path, "*" + FragmentFile.Extension)
-                .SelectMany(file => InFile(file, null, budget))
-                .Concat(
-                    Directory
-                        .EnumerateDirectories(path)
-                        .Where(folder => new DirectoryInfo(folder).LinkTarget is null)
-                        .SelectMany(folder => InPath(folder, budget))
-                );
+            );
+        }
+
+        var fromFiles = Directory
+            .EnumerateFiles(path, "*" + FragmentFile.Extension)
+            .SelectMany(file => InFile(file, null, budget));
+        var fromSubfolders = Directory
+            .EnumerateDirectories(path)
+            .Where(folder => new DirectoryInfo(folder).LinkTarget is null)
+            .SelectMany(folder => InPath(folder, budget));
+        return fromFiles.Concat(fromSubfolders);
     }
 
+    /// <summary>Reads the fragments in a file. An unreadable file yields a fragment that records the failure.</summary>
     /// <param name="path">The file.</param>
-    /// <param name="name">Its repository, where its place tells that; else it is called after the file.</param>
-    /// <param name="budget">The budget of the merge.</param>
+    /// <param name="name">The repository name for that failure; null to derive it from the file name.</param>
+    /// <param name="budget">The resource limits of the merge.</param>
     private static List<StoredFragment> InFile(string path, string? name, ScanBudget budget)
     {
         try
@@ -85,17 +96,14 @@ internal static class FragmentSet
                 Path.GetFileName(path) is var file && file.EndsWith(FragmentFile.Extension, StringComparison.Ordinal)
                     ? file[..^FragmentFile.Extension.Length]
                     : "";
-            return FragmentHead.IsRepositoryName(name)
-                ?
-                [
-                    Failed(
-                        name,
-                        problem is InvalidDataException
-                            ? $"its fragment is corrupt. {problem.Message}"
-                            : "its fragment cannot be opened"
-                    ),
-                ]
-                : throw new UserError($"'{path}' is not a fragment: {problem.Message}");
+            if (!FragmentHead.IsRepositoryName(name))
+            {
+                throw new UserError($"'{path}' is not a fragment: {problem.Message}");
+            }
+
+            var reason =
+                problem is InvalidDataException ? $"its fragment is corrupt. {problem.Message}" : "its fragment cannot be opened";
+            return [Failed(name, reason)];
         }
     }
 

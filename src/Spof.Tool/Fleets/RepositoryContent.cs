@@ -9,11 +9,11 @@ internal sealed class RepositoryContent
 {
     private readonly string _root;
 
-    /// <summary>What the walk met and did not follow: a scan tells of that too.</summary>
+    /// <summary>The links and unreadable paths that were skipped. They are part of the key because a scan reports them.</summary>
     private readonly List<string> _passed = [];
 
-    /// <param name="root">Full path of its root.</param>
-    /// <param name="cancellationToken">Stops the walk.</param>
+    /// <param name="root">The full path of the repository root.</param>
+    /// <param name="cancellationToken">Cancels the enumeration of the files.</param>
     public RepositoryContent(string root, CancellationToken cancellationToken)
     {
         _root = root;
@@ -35,12 +35,12 @@ internal sealed class RepositoryContent
         Commit = Git.CommitOf(root);
     }
 
-    /// <summary>Full paths, in a fixed order.</summary>
+    /// <summary>The full paths of the files, in a deterministic order.</summary>
     public string[] Files { get; }
 
     public string? Commit { get; }
 
-    /// <summary>The key of a fragment: a hash of this build of the tool, of the options that decide the answer, and of what was read.</summary>
+    /// <summary>Computes a fragment's cache key: a hash of the tool's build, the relevant options and the content.</summary>
     public static string KeyOf(IEnumerable<string> options, IEnumerable<string?> content)
     {
         var tool = new[]
@@ -56,7 +56,7 @@ internal sealed class RepositoryContent
         );
     }
 
-    /// <summary>The same for these files, wherever they lie and whenever they were written.</summary>
+    /// <summary>Computes the cache key for these files. It does not depend on the root's location or on timestamps.</summary>
     public string KeyOf(IEnumerable<string> options) =>
         KeyOf(
             options,
@@ -66,7 +66,7 @@ internal sealed class RepositoryContent
                 .Prepend(Commit)
         );
 
-    /// <summary>Empty for a file that cannot be opened, of which a scan makes a gap.</summary>
+    /// <summary>Returns the SHA-256 hash of a file, or an empty string if the file cannot be opened.</summary>
     private static string HashOf(string file)
     {
         try

@@ -3,9 +3,9 @@ using System.Globalization;
 namespace Spof.Tool.Fleets;
 
 /// <summary>One repository of a fleet.</summary>
-/// <param name="Name">What it is called among the others.</param>
-/// <param name="Source">Full path of a folder, or an address that git clones.</param>
-/// <param name="Size">In any unit; the split gives each shard about the same.</param>
+/// <param name="Name">The unique name of the repository in the fleet.</param>
+/// <param name="Source">The full path of a folder, or a Git URL to clone.</param>
+/// <param name="Size">The relative size, in any unit. It is used to balance the shards.</param>
 internal sealed record ListedRepository(string Name, string Source, long Size)
 {
     /// <summary>True for a URL, and for <c>user@host:path</c>.</summary>
@@ -16,12 +16,12 @@ internal sealed record ListedRepository(string Name, string Source, long Size)
         || source.Split('/')[0].Split(':') is [var host, _, ..] && host.Contains('@');
 }
 
-/// <summary>Reads a list of repositories: one a line, as <c>source[,name[,size]]</c>.</summary>
+/// <summary>Reads a list of repositories with one <c>source[,name[,size]]</c> entry per line.</summary>
 internal static class RepositoryList
 {
-    /// <param name="path">The file; folders in it are relative to it.</param>
-    /// <exception cref="SettingsException">A line is wrong, or two have one name.</exception>
-    /// <exception cref="UserError">The file does not exist, or names none.</exception>
+    /// <param name="path">The list file. Relative folders in it are resolved against its location.</param>
+    /// <exception cref="SettingsException">A line is invalid, or two repositories have the same name.</exception>
+    /// <exception cref="UserError">The file does not exist or lists no repository.</exception>
     public static List<ListedRepository> Read(string path)
     {
         var lines = File.Exists(path)
@@ -44,29 +44,48 @@ internal static class RepositoryList
                 : Path.TrimEndingDirectorySeparator(Path.GetFullPath(cells[0], Path.GetDirectoryName(Path.GetFullPath(path))!));
             var name = cells is [_, { Length: > 0 } given, ..] ? given : NameOf(source);
             var size = 1L;
-            var problem =
-                cells.Length > 3
-                || (
-                    cells is [_, _, { Length: > 0 } written]
-                    && !long.TryParse(written, NumberStyles.None, CultureInfo.InvariantCulture, out size)
-                )
-                    ? "a line must be 'source', 'source,name' or 'source,name,size', where size is a whole number"
-                : Uri.TryCreate(source, UriKind.Absolute, out var address)
+            var hasInvalidSize =
+                cells is [_, _, { Length: > 0 } sizeText]
+                && !long.TryParse(sizeText, NumberStyles.None, CultureInfo.InvariantCulture, out size);
+            if (cells.Length > 3 || hasInvalidSize)
+            {
+                throw new SettingsException(
+                    at,
+                    "a line must be 'source', 'source,name' or 'source,name,size', where size is a whole number"
+                );
+            }
+
+            if (
+                Uri.TryCreate(source, UriKind.Absolute, out var address)
                 && address is { Scheme: "http" or "https", UserInfo.Length: > 0 }
-                    ? "a URL must not contain a user, password or token, because the process list would show it; use a Git credential helper"
-                : !FragmentHead.IsRepositoryName(name)
-                    ? "a name can contain only letters, digits, '.', '-', '_' and '/'; add a valid name after a comma"
-                : !names.Add(name) ? $"the name '{name}' is already used; add a unique name after a comma"
-                : null;
-            all.Add(
-                problem is null ? new(name, source, Math.Clamp(size, 1, int.MaxValue)) : throw new SettingsException(at, problem)
-            );
+            )
+            {
+                throw new SettingsException(
+                    at,
+                    "a URL must not contain a user, password or token, because the process list would show it; use a Git credential helper"
+                );
+            }
+
+            if (!FragmentHead.IsRepositoryName(name))
+            {
+                throw new SettingsException(
+                    at,
+                    "a name can contain only letters, digits, '.', '-', '_' and '/'; add a valid name after a comma"
+                );
+            }
+
+            if (!names.Add(name))
+            {
+                throw new SettingsException(at, $"the name '{name}' is already used; add a unique name after a comma");
+            }
+
+            all.Add(new(name, source, Math.Clamp(size, 1, int.MaxValue)));
         }
 
         return all.Count > 0 ? all : throw new UserError($"--repos: '{path}' does not list any repository.");
     }
 
-    /// <summary>The last part of a path or an address.</summary>
+    /// <summary>Returns the last segment of a path or Git URL, without a <c>.git</c> suffix.</summary>
     public static string NameOf(string source) =>
         source.TrimEnd('/', '\\').Split('/', '\\', ':')[^1] is var last && last.EndsWith(".git", StringComparison.Ordinal)
             ? last[..^".git".Length]

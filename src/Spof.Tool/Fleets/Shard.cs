@@ -2,14 +2,17 @@ using System.Globalization;
 
 namespace Spof.Tool.Fleets;
 
-/// <summary>One of several workers that each take their part of the same list, without talking to each other.</summary>
-/// <param name="Number">From 1.</param>
-/// <param name="Count">How many there are.</param>
+/// <summary>Identifies one of several workers that split the same repository list without communicating.</summary>
+/// <param name="Number">The one-based index of this shard.</param>
+/// <param name="Count">The total number of shards.</param>
 internal sealed record Shard(int Number, int Count)
 {
     private const int Most = 100_000;
 
-    /// <summary>The variables by which engines tell a worker which one it is, what the first one is told, and how many there are.</summary>
+    /// <summary>
+    /// The environment variables of each job scheduler: the worker's index, the first index (a variable name or a literal
+    /// number), and the number of workers.
+    /// </summary>
     private static readonly (string Index, string First, string? Count)[] Engines =
     [
         ("SLURM_ARRAY_TASK_ID", "SLURM_ARRAY_TASK_MIN", "SLURM_ARRAY_TASK_COUNT"),
@@ -19,10 +22,13 @@ internal sealed record Shard(int Number, int Count)
         ("AWS_BATCH_JOB_ARRAY_INDEX", "0", null),
     ];
 
-    /// <param name="text"><c>i/n</c> or <c>auto</c>; null for the only one.</param>
-    /// <param name="count">How many there are, for an engine that does not say.</param>
-    /// <param name="variable">Gives a variable of the environment.</param>
-    /// <exception cref="UserError">It is wrong, or no engine says which one this is: a worker that took all would look like success.</exception>
+    /// <summary>Parses the value of <c>--shard</c>.</summary>
+    /// <param name="text"><c>i/n</c> or <c>auto</c>; null for a single shard.</param>
+    /// <param name="count">The number of shards, for a scheduler that does not provide it.</param>
+    /// <param name="variable">Returns the value of an environment variable.</param>
+    /// <exception cref="UserError">
+    /// The value is invalid, or no scheduler is detected. Scanning the whole list instead would hide the misconfiguration.
+    /// </exception>
     public static Shard Parse(string? text, int? count, Func<string, string?> variable)
     {
         var engine = text == "auto" ? Array.Find(Engines, e => !string.IsNullOrEmpty(variable(e.Index))) : default;
@@ -42,16 +48,22 @@ internal sealed record Shard(int Number, int Count)
             ),
             _ => text.Split('/') is [var i, var n] ? (Whole(i), Whole(n) ?? 0) : (null, 0),
         };
-        return number >= 1 && number <= of && of <= Most && (count ?? of) == of
-            ? new(number.Value, of)
-            : throw new UserError(
-                text == "auto"
-                    ? $"--shard auto: {engine.Index} is out of range for {of} shards."
-                    : $"--shard must be auto, or i/n with 1 <= i <= n <= {Most}, such as 2/8. Use --shards only with auto."
-            );
+        if (number >= 1 && number <= of && of <= Most && (count ?? of) == of)
+        {
+            return new(number.Value, of);
+        }
+
+        throw new UserError(
+            text == "auto"
+                ? $"--shard auto: {engine.Index} is out of range for {of} shards."
+                : $"--shard must be auto, or i/n with 1 <= i <= n <= {Most}, such as 2/8. Use --shards only with auto."
+        );
     }
 
-    /// <summary>Its repositories, the largest first: each goes to the shard that has least so far, whatever the order of the list.</summary>
+    /// <summary>Returns the repositories of this shard, largest first.</summary>
+    /// <remarks>
+    /// Each repository is assigned to the least loaded shard. The order of the list does not affect the result.
+    /// </remarks>
     public IEnumerable<ListedRepository> PartOf(IEnumerable<ListedRepository> all)
     {
         var emptiest = new PriorityQueue<int, (long Load, int Number)>(

@@ -7,10 +7,10 @@ using Spof.Tool.Output;
 
 namespace Spof.Tool.Fleets;
 
-/// <summary>How the last scan of a repository ended.</summary>
-/// <param name="Key">What it was made of; null where it failed.</param>
-/// <param name="Seconds">How long it took, by the clock.</param>
-/// <param name="Error">Why it failed; null where it did not.</param>
+/// <summary>The status of the last scan of a repository.</summary>
+/// <param name="Key">The cache key of the scanned content; null if the scan failed.</param>
+/// <param name="Seconds">The wall-clock duration of the scan.</param>
+/// <param name="Error">The error message; null if the scan succeeded.</param>
 internal sealed record ScanStatus(string? Key, double Seconds, string? Error);
 
 [JsonSourceGenerationOptions(
@@ -21,24 +21,32 @@ internal sealed record ScanStatus(string? Key, double Seconds, string? Error);
 internal sealed partial class FleetJson : JsonSerializerContext;
 
 /// <summary>
-/// The folder that the workers of a fleet share: the names of all repositories, and for each a folder with its fragment, its log and its status. Each file is whole or
-/// absent, and the status is written last, so that a worker may die at any time.
+/// The folder that the workers of a fleet share. It contains the list of repository names and, for each repository, a folder with
+/// its fragment, log and status.
 /// </summary>
+/// <remarks>Each file is written atomically and the status is written last, so a worker can be killed at any time.</remarks>
 internal sealed class WorkFolder(string path)
 {
     private string NamesFile => Path.Join(path, "repositories.txt");
 
     public string FragmentOf(string name) => Path.Join(path, name, "fragment" + FragmentFile.Extension);
 
-    /// <summary>Null for a folder that is none of a fleet.</summary>
-    /// <exception cref="UserError">The list is not what <see cref="WriteNames"/> wrote.</exception>
-    public string[]? Names() =>
-        !File.Exists(NamesFile) ? null
-        : File.ReadAllLines(NamedPath.Check(NamesFile)) is var names && Array.TrueForAll(names, FragmentHead.IsRepositoryName)
-            ? names
-        : throw new UserError($"'{NamesFile}' is corrupt. Run 'spof fleet scan' to recreate it.");
+    /// <summary>Returns the names of the fleet's repositories, or null if this is not the work folder of a fleet.</summary>
+    /// <exception cref="UserError">The list of names is corrupt.</exception>
+    public string[]? Names()
+    {
+        if (!File.Exists(NamesFile))
+        {
+            return null;
+        }
 
-    /// <summary>Every worker writes the same.</summary>
+        var names = File.ReadAllLines(NamedPath.Check(NamesFile));
+        return Array.TrueForAll(names, FragmentHead.IsRepositoryName)
+            ? names
+            : throw new UserError($"'{NamesFile}' is corrupt. Run 'spof fleet scan' to recreate it.");
+    }
+
+    /// <summary>Writes the sorted repository names unless the file is up to date. Every worker writes the same list.</summary>
     public void WriteNames(IEnumerable<string> names)
     {
         var text = string.Concat(names.Order(StringComparer.Ordinal).Select(name => name + "\n"));
@@ -48,7 +56,7 @@ internal sealed class WorkFolder(string path)
         }
     }
 
-    /// <summary>Null where no scan has ended, or what it left is lost.</summary>
+    /// <summary>Returns the status of the last scan, or null if no scan has finished or its files are unreadable.</summary>
     public ScanStatus? StatusOf(string name)
     {
         try
@@ -65,7 +73,7 @@ internal sealed class WorkFolder(string path)
         }
     }
 
-    /// <summary>Before a new scan: if that never ends, a merge must not take the old answer for it.</summary>
+    /// <summary>Deletes the previous result, so that a merge does not use it if the next scan never finishes.</summary>
     public void Clear(string name)
     {
         if (Directory.Exists(NamedPath.Check(Path.Join(path, name))))
@@ -77,7 +85,7 @@ internal sealed class WorkFolder(string path)
         }
     }
 
-    /// <exception cref="IOException">The disk is full or gone.</exception>
+    /// <exception cref="IOException">The disk is full or unavailable.</exception>
     public void Keep(string name, byte[] fragment, string log, ScanStatus status)
     {
         Write(Path.Join(path, name, "log"), Encoding.UTF8.GetBytes(log));

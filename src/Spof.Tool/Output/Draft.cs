@@ -3,27 +3,29 @@ using Spof.Files;
 
 namespace Spof.Tool.Output;
 
-/// <summary>
-/// An output before it is written. A long one waits in a file, for the answer about a large system would fill the memory: beside the file that it is to become, so that it is
-/// written only once; else in one that has no name and is gone with this process, however that ends.
-/// </summary>
+/// <summary>Buffers a rendered report until it is written to its destination.</summary>
+/// <remarks>
+/// A large report is buffered in a file to save memory. If possible, that file is next to the destination, so the content is
+/// written only once. Otherwise it is an anonymous temporary file that is deleted however the process ends.
+/// </remarks>
 internal sealed class Draft : IDisposable
 {
-    /// <summary>What is kept in memory at most, in bytes.</summary>
+    /// <summary>The size above which the content is moved from memory to a file.</summary>
     private const int LongestInMemory = 4 * 1024 * 1024;
 
-    /// <summary>Bytes that go to the file at once. Parts of a page would cost the system more than whole ones.</summary>
+    /// <summary>The file buffer size, in bytes. Writing whole pages is cheaper than writing partial ones.</summary>
     private const int WrittenAtOnce = 1024 * 1024;
 
     private readonly Stream _content;
 
-    /// <summary>The file beside its place that holds it; null for any other.</summary>
+    /// <summary>The temporary file next to the destination; null if the content is buffered elsewhere.</summary>
     private readonly PendingFile? _waiting;
 
     private Draft(Stream content, PendingFile? waiting) => (_content, _waiting) = (content, waiting);
 
-    /// <param name="write">Writes it.</param>
-    /// <param name="place">The file that it is to become; null where it goes elsewhere.</param>
+    /// <summary>Creates a buffer with the content that a callback writes.</summary>
+    /// <param name="write">Writes the content.</param>
+    /// <param name="place">The path of the destination file; null if the destination is not a file.</param>
     public static Draft WriteDraft(Action<Stream> write, string? place = null)
     {
         var content = new SpillingStream(LongestInMemory, place);
@@ -76,7 +78,7 @@ internal sealed class Draft : IDisposable
         content.Dispose();
     }
 
-    /// <summary>Moves to a file when it grows long.</summary>
+    /// <summary>A write-only stream that moves its content from memory to a file when it exceeds a size limit.</summary>
     private sealed class SpillingStream(int longestInMemory, string? place) : Stream
     {
         private long _longestInMemory = longestInMemory;
@@ -98,7 +100,7 @@ internal sealed class Draft : IDisposable
             set => throw new NotSupportedException();
         }
 
-        /// <summary>All that was written; this stream is of no more use then.</summary>
+        /// <summary>Returns the underlying stream with all written content. Do not use this stream afterwards.</summary>
         public Stream Written() => _target;
 
         public override void Write(byte[] buffer, int offset, int count) => Write(buffer.AsSpan(offset, count));
@@ -139,7 +141,7 @@ internal sealed class Draft : IDisposable
             }
             catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
             {
-                // Without a place for files of a moment, the memory has to do.
+                // No temporary file can be created, so the content stays in memory.
                 _longestInMemory = long.MaxValue;
                 return;
             }
@@ -147,7 +149,10 @@ internal sealed class Draft : IDisposable
             memory.WriteTo(_target);
         }
 
-        /// <summary>Null where its place may be no regular file: those have the length 0.</summary>
+        /// <summary>
+        /// Creates a temporary file next to the destination, or returns null if that cannot be replaced safely.
+        /// </summary>
+        /// <remarks>An existing destination of length 0 may be a device or a pipe.</remarks>
         private FileStream? BesideItsPlace()
         {
             if (

@@ -1,12 +1,12 @@
 namespace Spof.Tool.Output;
 
-/// <summary>Adds lines to a file that people have written, with its line ends.</summary>
+/// <summary>Adds lines to the text of a hand-written file and preserves its line endings.</summary>
 internal static class LineEdits
 {
     public static string Append(string text, string lines) =>
         text + ((text is "" or [.., '\n'] ? "" : "\n") + lines).ReplaceLineEndings(LineEndOf(text));
 
-    /// <summary>The text with one more line above the given one, counted from 1, and indented like it.</summary>
+    /// <summary>Inserts a line above the specified one-based line, with the same indentation.</summary>
     public static string Insert(string text, int line, string added)
     {
         var mark = text.StartsWith('\uFEFF') ? "\uFEFF" : "";

@@ -2,14 +2,15 @@ using Spof.Files;
 
 namespace Spof.Tool.Output;
 
-/// <summary>
-/// Writes one output. A regular file is complete or as it was before: what is behind a symbolic link is replaced, not the link. Devices
-/// and pipes cannot be replaced, only written to.
-/// </summary>
+/// <summary>Writes an output file.</summary>
+/// <remarks>
+/// A regular file is replaced atomically. For a symbolic link, its target is replaced. Devices and pipes cannot be replaced, so
+/// they are written to directly.
+/// </remarks>
 internal static class OutputFile
 {
     /// <exception cref="IOException">The path cannot be written.</exception>
-    /// <exception cref="UserError">A link leads the path out of its repository.</exception>
+    /// <exception cref="UserError">A symbolic link in the path points outside its repository.</exception>
     public static void Write(string path, Action<Stream> write)
     {
         path = NamedPath.Check(path);
@@ -31,11 +32,11 @@ internal static class OutputFile
         file.Commit();
     }
 
-    /// <summary>
-    /// The opened device or pipe; null for a regular file and where there is nothing yet. Only a regular file can be given the length that
-    /// it has. What is asked is what the path leads to, because an open pipe (/dev/stdout, process substitution) has no path of its own,
-    /// and it stays open, because a pipe may be opened only once.
-    /// </summary>
+    /// <summary>Opens the path if it is a device or a pipe. Returns null if it is a regular file or does not exist.</summary>
+    /// <remarks>
+    /// Only a regular file supports setting its length. The test uses the opened stream, because an open pipe (/dev/stdout,
+    /// process substitution) has no real path. The stream is left open, because a pipe may be opened only once.
+    /// </remarks>
     private static FileStream? OpenDirectly(string path)
     {
         FileStream stream;

@@ -12,45 +12,46 @@ internal enum OutputFormat
     Opsa,
     Html,
 
-    /// <summary>Markdown for the summary of a job.</summary>
+    /// <summary>Markdown for the summary of a CI job.</summary>
     Md,
 
-    /// <summary>Markdown for a pull request; empty where there is nothing to say.</summary>
+    /// <summary>Markdown for a pull request comment; empty if there is nothing to report.</summary>
     Comment,
     Csv,
     JUnit,
 
-    /// <summary>Its code quality report.</summary>
+    /// <summary>A GitLab Code Quality report.</summary>
     GitLab,
     MsBuild,
 
-    /// <summary>Annotations of GitHub Actions.</summary>
+    /// <summary>GitHub Actions workflow commands that create annotations.</summary>
     GitHub,
 
-    /// <summary>Issues of Azure Pipelines.</summary>
+    /// <summary>Azure Pipelines logging commands that create issues.</summary>
     Azure,
 }
 
-/// <param name="Format">What is written.</param>
-/// <param name="Path">Where; <see cref="Stdout"/>, <see cref="Stderr"/> or a file.</param>
+/// <summary>The format and destination of one report.</summary>
+/// <param name="Format">The format of the report.</param>
+/// <param name="Path"><see cref="Stdout"/>, <see cref="Stderr"/> or the path of a file.</param>
 internal sealed record OutputTarget(OutputFormat Format, string Path)
 {
     public const string Stdout = "-";
 
-    /// <summary>Where text for people goes when stdout carries a file format; no path is empty.</summary>
+    /// <summary>The pseudo-path of standard error, which receives the text report if stdout is used for another format.</summary>
     public const string Stderr = "";
 
-    /// <summary>As users write them, with commas.</summary>
+    /// <summary>The lowercase names of all formats, separated by commas.</summary>
     public static string FormatNames => string.Join(", ", Enum.GetNames<OutputFormat>()).ToLowerInvariant();
 
-    /// <summary>True for a file that later commands can answer from; nothing can be read back from a device.</summary>
+    /// <summary>Whether this is a JSON file that later commands can read. A device cannot be read back.</summary>
     public bool IsResultFile =>
         Format == OutputFormat.Json
         && Path is not (Stdout or Stderr)
         && !System.IO.Path.GetFullPath(Path).StartsWith("/dev/", StringComparison.Ordinal);
 
-    /// <summary>Reads <c>[format=]path</c>; without a format the extension decides.</summary>
-    /// <exception cref="UserError">The format or extension is not known, or the path names no file.</exception>
+    /// <summary>Parses <c>[format=]path</c>. If the format is omitted, it is inferred from the extension.</summary>
+    /// <exception cref="UserError">The format or extension is unknown, or the path is not a valid file path.</exception>
     public static OutputTarget Parse(string text)
     {
         var equals = text.IndexOf('=', StringComparison.Ordinal);
@@ -58,29 +59,40 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
             equals > 0 && Enum.TryParse<OutputFormat>(text[..equals], ignoreCase: true, out var named)
                 ? new OutputTarget(named, text[(equals + 1)..])
                 : ByExtension(text);
-        return string.IsNullOrWhiteSpace(target.Path)
-                ? throw new UserError(
-                    $"'-o {text}' has no file name. Write {target.Format.ToString().ToLowerInvariant()}=PATH, or use - for stdout."
-                )
-            : Directory.Exists(target.Path) ? throw new UserError($"'{target.Path}' is a folder. Give a file name.")
-            : target.Path != Stdout && !HasPlace(target.Path)
-                ? throw new UserError(
-                    $"The folder of '{target.Path}' does not exist. spof creates folders only below the current folder."
-                )
-            : target;
+        if (string.IsNullOrWhiteSpace(target.Path))
+        {
+            throw new UserError(
+                $"'-o {text}' has no file name. Write {target.Format.ToString().ToLowerInvariant()}=PATH, or use - for stdout."
+            );
+        }
+
+        if (Directory.Exists(target.Path))
+        {
+            throw new UserError($"'{target.Path}' is a folder. Give a file name.");
+        }
+
+        if (target.Path != Stdout && !HasPlace(target.Path))
+        {
+            throw new UserError(
+                $"The folder of '{target.Path}' does not exist. spof creates folders only below the current folder."
+            );
+        }
+
+        return target;
     }
 
-    /// <summary>A folder elsewhere that does not exist is a slip of the pen; one below the current folder is where artefacts go.</summary>
+    /// <summary>Determines whether the file's folder exists or may be created.</summary>
+    /// <remarks>A missing folder below the current one is a usual place for artifacts. Elsewhere it is probably a typo.</remarks>
     private static bool HasPlace(string path)
     {
         var folder = System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(path))!;
         return Directory.Exists(folder) || ScanRoot.IsBelow(Directory.GetCurrentDirectory(), folder);
     }
 
-    /// <summary>Where everything goes: with a file format on stdout, the text for people goes to stderr.</summary>
-    /// <param name="outputs">Values of <c>-o</c>.</param>
-    /// <param name="format">Format of stdout, or null when the user did not say.</param>
-    /// <exception cref="UserError">An output is wrong, or two of them want stdout.</exception>
+    /// <summary>Parses all outputs and adds the console report, which goes to stderr if another output uses stdout.</summary>
+    /// <param name="outputs">The values of <c>-o</c>.</param>
+    /// <param name="format">The format of stdout; null if the user did not specify one.</param>
+    /// <exception cref="UserError">An output is invalid, or more than one output uses stdout.</exception>
     public static IReadOnlyList<OutputTarget> ParseAll(IEnumerable<string> outputs, OutputFormat? format)
     {
         var targets = outputs.Select(Parse).ToList();
@@ -90,9 +102,13 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
             throw new UserError("Only one output can go to stdout. Write the others to files.");
         }
 
-        return targets.Contains(new(OutputFormat.Text, Stdout))
-            ? targets
-            : [.. targets, new(format ?? OutputFormat.Text, onStdout > 0 ? Stderr : Stdout)];
+        if (targets.Contains(new(OutputFormat.Text, Stdout)))
+        {
+            return targets;
+        }
+
+        targets.Add(new(format ?? OutputFormat.Text, onStdout > 0 ? Stderr : Stdout));
+        return targets;
     }
 
     private static OutputTarget ByExtension(string text) =>

@@ -2,12 +2,12 @@ using Spof.Code;
 
 namespace Spof.Tool.Output;
 
-/// <summary>Progress of long work: one line that is rewritten on a terminal, a plain line each ten seconds elsewhere; or each step with its time.</summary>
-/// <param name="stderr">Where it is shown.</param>
-/// <param name="enabled">False for a user who wants nothing but the answer.</param>
-/// <param name="everyStep">True for each step on a line of its own.</param>
-/// <param name="isTerminal">Whether a line can be rewritten; null to ask the console.</param>
-/// <param name="clock">Measures time; null for that of the system.</param>
+/// <summary>Shows scan progress: one line that is updated on a terminal, or a new line every ten seconds elsewhere.</summary>
+/// <param name="stderr">The writer that receives the progress.</param>
+/// <param name="enabled">False to hide the progress line.</param>
+/// <param name="everyStep">True to write each step on its own line, with the elapsed time.</param>
+/// <param name="isTerminal">Whether a line can be overwritten; null to detect this from the console.</param>
+/// <param name="clock">The time source; null for the system clock.</param>
 internal sealed class ProgressLine(
     TextWriter stderr,
     bool enabled,
@@ -16,7 +16,7 @@ internal sealed class ProgressLine(
     TimeProvider? clock = null
 ) : IProgress<CodeProgress>, IDisposable
 {
-    /// <summary>What a terminal shows at least.</summary>
+    /// <summary>The number of columns that every terminal is assumed to have.</summary>
     private const int Width = 80;
 
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(0.5);

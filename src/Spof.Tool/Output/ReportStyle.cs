@@ -1,11 +1,11 @@
 namespace Spof.Tool.Output;
 
-/// <summary>How the outputs of one run are drawn.</summary>
-/// <param name="Detail">How much the text shows.</param>
-/// <param name="Commands">The commands that it names.</param>
+/// <summary>The rendering options shared by all reports of one run.</summary>
+/// <param name="Detail">The verbosity of the text report.</param>
+/// <param name="Commands">The follow-up commands that the text report suggests.</param>
 internal sealed record ReportStyle(TextDetail Detail, NextCommands Commands)
 {
-    /// <summary>True where the text shows only what differs from the baseline.</summary>
+    /// <summary>Whether the text report shows only the differences from the baseline.</summary>
     public bool IsNewOnly { get; init; }
 
     public CommentWhen CommentWhen { get; init; }
@@ -13,6 +13,6 @@ internal sealed record ReportStyle(TextDetail Detail, NextCommands Commands)
     /// <inheritdoc cref="SarifOptions.TitlesByFinding"/>
     public bool TitlesByFinding { get; init; }
 
-    /// <summary>Gives the text of a scanned file; null where the files are not at hand.</summary>
+    /// <summary>Returns the text of a scanned file. The delegate is null if the scanned files are not available.</summary>
     public Func<string, string?>? ReadFile { get; init; }
 }

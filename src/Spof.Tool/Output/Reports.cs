@@ -6,10 +6,8 @@ using Spof.Model.Json;
 
 namespace Spof.Tool.Output;
 
-/// <summary>
-/// An assessment in the formats asked for, drawn before the first of them is written; a file is complete or absent, and what is wrong with
-/// one output costs no other.
-/// </summary>
+/// <summary>Renders an assessment in all requested formats and then writes the reports.</summary>
+/// <remarks>Each file is written atomically, and a failure of one output does not prevent the others.</remarks>
 internal sealed class Reports : IDisposable
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
@@ -37,20 +35,14 @@ internal sealed class Reports : IDisposable
             }
             else
             {
-                _drawn.Add(
-                    (
-                        target.Path,
-                        Draft.WriteDraft(
-                            stream => Write(target.Format, stream, screenOf(target)),
-                            target.Path is OutputTarget.Stdout or OutputTarget.Stderr ? null : target.Path
-                        )
-                    )
-                );
+                var destinationPath = target.Path is OutputTarget.Stdout or OutputTarget.Stderr ? null : target.Path;
+                var content = Draft.WriteDraft(stream => Write(target.Format, stream, screenOf(target)), destinationPath);
+                _drawn.Add((target.Path, content));
             }
         }
     }
 
-    /// <exception cref="UserError">An output could not be written; all others are.</exception>
+    /// <exception cref="UserError">An output could not be written. All other outputs have been written.</exception>
     public void Write(TextWriter stdout, TextWriter stderr)
     {
         foreach (var (path, content) in _drawn)
@@ -119,7 +111,9 @@ internal sealed class Reports : IDisposable
         InternalErrors.RunPhase($"writing the {format} report", write);
     }
 
-    /// <summary>An Open-PSA file holds one target: of several that are judged, each gets a file with its name.</summary>
+    /// <summary>
+    /// Renders one Open-PSA file per analyzed target. With several targets, each file name includes the target ID.
+    /// </summary>
     private void DrawFaultTrees(string path)
     {
         DeploymentTarget[] judged = [.. _assessment.System.JudgedTargets];

@@ -3,21 +3,22 @@ using Spof.Files;
 
 namespace Spof.Tool.Output;
 
-/// <summary>Files of the scanned repository that a command changes. Their paths come from what was scanned, so that none may lead out of it.</summary>
+/// <summary>Reads and writes the files that a command changes in the scanned repository.</summary>
+/// <remarks>The paths come from scanned content, so each one is checked to be inside the repository root.</remarks>
 internal static class RepositoryFile
 {
-    /// <summary>A byte order mark stays a character of the text, and is written back.</summary>
+    /// <summary>Strict UTF-8. A byte order mark is kept as a character of the text, so it is written back.</summary>
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    /// <returns>The full path.</returns>
-    /// <exception cref="UserError">It leads out of the root, by its name or by a link.</exception>
+    /// <summary>Returns the full path of a file that must be inside the root.</summary>
+    /// <exception cref="UserError">The path, or a symbolic link in it, points outside the root.</exception>
     public static string Inside(string root, string path) =>
         Path.GetFullPath(path) is var full && new ScanRoot(root).Contains(full)
             ? full
             : throw new UserError($"'{path}' is outside the repository root '{root}'.");
 
-    /// <summary>Empty for a file that is not there.</summary>
-    /// <exception cref="UserError">It leads out of the root, or is not in UTF-8.</exception>
+    /// <summary>Returns the text of a file, or an empty string if the file does not exist.</summary>
+    /// <exception cref="UserError">The file is outside the root or is not UTF-8 encoded.</exception>
     public static string Read(string root, string path)
     {
         try
@@ -36,14 +37,16 @@ internal static class RepositoryFile
         }
     }
 
-    /// <summary>Replaces the file in one step and keeps its permissions. The caller holds the lock of <see cref="LockAsync"/>.</summary>
+    /// <summary>
+    /// Replaces the file in one step and keeps its permissions. The caller holds the lock of <see cref="LockAsync"/>.
+    /// </summary>
     /// <inheritdoc cref="Inside" path="/exception"/>
     public static void Write(string root, string path, string text) =>
         OutputFile.Write(Inside(root, path), stream => stream.Write(Utf8.GetBytes(text)));
 
     /// <summary>
-    /// Waits until no other command changes the repository. A command takes the lock before it scans, because the scan decides which
-    /// lines it changes. Dispose the result to release the lock.
+    /// Waits until no other command changes the repository. A command takes the lock before it scans, because the scan
+    /// decides which lines it changes. Dispose the result to release the lock.
     /// </summary>
     /// <exception cref="IOException">The lock file cannot be created.</exception>
     public static Task<IDisposable> LockAsync(string root, TextWriter stderr, CancellationToken cancellationToken) =>
@@ -53,7 +56,7 @@ internal static class RepositoryFile
             cancellationToken
         );
 
-    /// <summary>The path as the user would type it here.</summary>
+    /// <summary>Returns the path relative to the current folder, or unchanged if it is outside that folder.</summary>
     public static string Shown(string path) =>
         SafeText.MakeSafe(
             Path.GetRelativePath(Directory.GetCurrentDirectory(), path) is var relative

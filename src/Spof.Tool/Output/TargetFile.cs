@@ -1,19 +1,23 @@
 namespace Spof.Tool.Output;
 
-/// <summary>Names of files that hold one deployment target each: <c>shop.opsa.xml</c> becomes <c>shop.compose-shop.opsa.xml</c>.</summary>
+/// <summary>
+/// Builds file names for outputs with one deployment target per file: <c>shop.opsa.xml</c> becomes
+/// <c>shop.compose-shop.opsa.xml</c>.
+/// </summary>
 internal static class TargetFile
 {
     private const string LongExtension = ".opsa.xml";
     private const int MaxName = 80;
 
-    /// <param name="path">The file that was asked for.</param>
-    /// <param name="target">The target that it is to hold.</param>
+    /// <summary>Returns the path of the output file for one deployment target.</summary>
+    /// <param name="path">The path that the user requested.</param>
+    /// <param name="target">The target that the file describes.</param>
     /// <param name="all">All targets that get a file.</param>
     public static string FileOfTarget(string path, DeploymentTarget target, IReadOnlyList<DeploymentTarget> all)
     {
         var name = NameOf(target);
 
-        // File systems may ignore case, and ids may differ in nothing that a name shows.
+        // Names can collide, because file systems may ignore case and different IDs may be sanitized to the same name.
         var before = all.TakeWhile(t => t != target)
             .Count(t => string.Equals(NameOf(t), name, StringComparison.OrdinalIgnoreCase));
         var extension = path.EndsWith(LongExtension, StringComparison.OrdinalIgnoreCase)
@@ -22,7 +26,9 @@ internal static class TargetFile
         return $"{path[..^extension.Length]}.{name}{(before > 0 ? $"-{before + 1}" : "")}{extension}";
     }
 
-    /// <summary>Ids come from scanned files: nothing of them leads to another folder.</summary>
+    /// <summary>
+    /// Converts a target ID to a safe file name. IDs come from scanned files and must not allow path traversal.
+    /// </summary>
     private static string NameOf(DeploymentTarget target)
     {
         var name = string.Concat(target.Id.Select(c => char.IsAsciiLetterOrDigit(c) || c == '_' ? c : '-')).Trim('-');

@@ -2,14 +2,15 @@ using System.Runtime.InteropServices;
 
 namespace Spof.Tool.Output;
 
-/// <summary>What the terminal behind an output can show.</summary>
+/// <summary>Detects the width and color support of the terminal.</summary>
 internal static class Terminal
 {
     private const int NarrowestScreen = 60;
     private const int WidestScreen = 160;
 
-    /// <param name="output">Standard output or error, or what a test put in its place.</param>
-    /// <param name="colour">"always", "never", or "auto": where a terminal shows it and the environment does not object.</param>
+    /// <summary>Returns the width and color support of an output.</summary>
+    /// <param name="output">Standard output, standard error, or a writer that a test supplies.</param>
+    /// <param name="colour">"always", "never", or "auto" to decide from the terminal and the environment variables.</param>
     public static Screen Behind(TextWriter output, string colour)
     {
         var isTerminal =
@@ -21,7 +22,7 @@ internal static class Terminal
         );
     }
 
-    // https://no-color.org and https://force-color.org: any text that is not empty counts.
+    // Per https://no-color.org and https://force-color.org, any non-empty value enables the variable.
     private static bool WantsColour(bool isTerminal) =>
         !IsSet("NO_COLOR")
         && (IsSet("FORCE_COLOR") || (isTerminal && Environment.GetEnvironmentVariable("TERM") != "dumb" && UnderstandsCodes()));
@@ -42,7 +43,7 @@ internal static class Terminal
         }
     }
 
-    /// <summary>A console of Windows takes escape codes only after it was asked to.</summary>
+    /// <summary>Enables ANSI escape codes, which a Windows console processes only on request.</summary>
     private static bool UnderstandsCodes()
     {
         const int StandardOutput = -11;

@@ -3,18 +3,24 @@ using static Spof.Tool.Settings.YamlValues;
 
 namespace Spof.Tool.Risks;
 
-/// <summary>Changes the text of a file that accepts risks, and leaves the rest of it as people wrote it.</summary>
+/// <summary>Edits risk acceptances in the text of a file and leaves the rest of the text unchanged.</summary>
 internal static partial class RiskEdits
 {
-    /// <summary>An item of <c>.spof/risks.yml</c>. Rule and node tell a reader which finding it is.</summary>
-    public static string Entry(Finding finding, StatedAcceptance taken, IReadOnlyList<string> entryPoints) =>
-        $"- finding: \"{finding.Fingerprint}\"\n  rule: {finding.RuleId}\n  node: {Quoted(finding.NodeId)}\n"
-        + (entryPoints.Count > 0 ? $"  entryPoints: [{string.Join(", ", entryPoints.Select(Quoted))}]\n" : "")
-        + $"  owner: {Quoted(taken.Owner!)}\n  reason: {Quoted(taken.Reason!)}\n  until: {taken.Until}\n"
-        + (taken.Ticket is null ? "" : $"  ticket: {Quoted(taken.Ticket)}\n");
+    /// <summary>
+    /// Formats an entry for <c>.spof/risks.yml</c>. It includes the rule and node so readers can identify the finding.
+    /// </summary>
+    public static string Entry(Finding finding, StatedAcceptance taken, IReadOnlyList<string> entryPoints)
+    {
+        var entryPointsLine = entryPoints.Count > 0 ? $"  entryPoints: [{string.Join(", ", entryPoints.Select(Quoted))}]\n" : "";
+        var ticketLine = taken.Ticket is null ? "" : $"  ticket: {Quoted(taken.Ticket)}\n";
+        return $"- finding: \"{finding.Fingerprint}\"\n  rule: {finding.RuleId}\n  node: {Quoted(finding.NodeId)}\n"
+            + entryPointsLine
+            + $"  owner: {Quoted(taken.Owner!)}\n  reason: {Quoted(taken.Reason!)}\n  until: {taken.Until}\n"
+            + ticketLine;
+    }
 
-    /// <summary>The comment for the line that a finding points at.</summary>
-    /// <exception cref="UserError">That is no line of a manifest that takes comments.</exception>
+    /// <summary>Formats a <c>spof:accept</c> comment for the manifest line of a finding.</summary>
+    /// <exception cref="UserError">The finding is not located in a manifest that supports comments.</exception>
     public static string Comment(Finding finding, StatedAcceptance taken)
     {
         var start =
@@ -26,18 +32,23 @@ internal static partial class RiskEdits
                     ".json" or ".template" => null,
                     _ => "#",
                 };
-        return start is null
-            ? throw new UserError(
+        if (start is null)
+        {
+            throw new UserError(
                 $"{finding.Place?.At} does not support an inline acceptance. Omit --where{(finding.TargetId is null ? ", or add [AcceptSpof] there" : "")}."
-            )
-            : $"{start} spof:accept {finding.RuleId} until={taken.Until} owner={Word(taken.Owner!)}{(taken.Ticket is null ? "" : " ticket=" + Word(taken.Ticket))} -- {SafeText.MakeSafe(taken.Reason!, 1000)}";
+            );
+        }
+
+        return $"{start} spof:accept {finding.RuleId} until={taken.Until} owner={Word(taken.Owner!)}{(taken.Ticket is null ? "" : " ticket=" + Word(taken.Ticket))} -- {SafeText.MakeSafe(taken.Reason!, 1000)}";
 
         static string Word(string text) =>
             SafeText.MakeSafe(text).Replace('"', '\'') is var safe && safe.Contains(' ') ? $"\"{safe}\"" : safe;
     }
 
-    /// <summary>The text with another last day for one acceptance, in whichever form that is written.</summary>
-    /// <exception cref="UserError">The day does not stand there.</exception>
+    /// <summary>
+    /// Returns the text with a new expiry date for one acceptance, which may be a YAML entry, comment or attribute.
+    /// </summary>
+    /// <exception cref="UserError">The current expiry date is not found at the location of the acceptance.</exception>
     public static string Renew(string text, Acceptance acceptance, DateOnly until)
     {
         var start = text.Split('\n').Take(acceptance.At.Line - 1).Sum(line => line.Length + 1);
@@ -47,22 +58,27 @@ internal static partial class RiskEdits
             : throw new UserError($"The expiry date was not found at {acceptance.At}. Change it by hand.");
     }
 
-    /// <summary>The text without the acceptance that begins at a line; null where that line holds something else too.</summary>
-    /// <param name="text">Of the file.</param>
-    /// <param name="line">Counted from 1.</param>
-    /// <param name="isList">True for <c>.spof/risks.yml</c>, whose items are acceptances; of any other file only comments are removed.</param>
+    /// <summary>Returns the text without the acceptance that starts at a line, or null if that line has other content.</summary>
+    /// <param name="text">The text of the file.</param>
+    /// <param name="line">The one-based line number.</param>
+    /// <param name="isList">True for <c>.spof/risks.yml</c>, whose items are acceptances. Other files only lose comments.</param>
     public static string? Remove(string text, int line, bool isList)
     {
         var lines = text.Split('\n').ToList();
         var first = lines[line - 1].TrimStart();
         var indent = lines[line - 1].Length - first.Length;
-        var count =
-            isList && first.StartsWith("- ", StringComparison.Ordinal)
-                ? 1 + lines.Skip(line).TakeWhile(l => l.Length - l.TrimStart().Length > indent || l.Trim().Length == 0).Count()
-            : first.StartsWith('#') || first.StartsWith("//", StringComparison.Ordinal) ? 1
-            : 0;
+        var count = 1;
+        if (isList && first.StartsWith("- ", StringComparison.Ordinal))
+        {
+            count += lines.Skip(line).TakeWhile(l => l.Length - l.TrimStart().Length > indent || l.Trim().Length == 0).Count();
+        }
+        else if (!first.StartsWith('#') && !first.StartsWith("//", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
         lines.RemoveRange(line - 1, count);
-        return count == 0 ? null : string.Join('\n', lines) + (lines.Count > 0 && lines.Count < line ? "\n" : "");
+        return string.Join('\n', lines) + (lines.Count > 0 && lines.Count < line ? "\n" : "");
     }
 
     [GeneratedRegex("""\buntil["']?\s*[:=]\s*["']?(?<day>\d{4}-\d\d-\d\d)""", RegexOptions.IgnoreCase)]

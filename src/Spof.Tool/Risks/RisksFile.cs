@@ -8,12 +8,16 @@ internal static class RisksFile
 {
     private static readonly string Name = Path.Combine(".spof", "risks.yml");
 
-    /// <param name="config">Configuration file named by the user, whose neighbour is read; null to look in the folder and its parents up to the root.</param>
-    /// <param name="folder">Scanned folder.</param>
-    /// <param name="root">Root of the repository.</param>
-    /// <param name="today">Day of the scan.</param>
-    /// <exception cref="UserError">A link leads out of the root.</exception>
-    /// <exception cref="SettingsException">The file is no list of entries.</exception>
+    /// <summary>Loads the accepted risks. Returns none if the file does not exist.</summary>
+    /// <param name="config">
+    /// The configuration file that the user specified, next to which the risks are read; null to search the folder and its
+    /// parents.
+    /// </param>
+    /// <param name="folder">The scanned folder.</param>
+    /// <param name="root">The repository root, where the search ends.</param>
+    /// <param name="today">The date of the scan.</param>
+    /// <exception cref="UserError">A symbolic link points outside the root.</exception>
+    /// <exception cref="SettingsException">The file is not a list of entries.</exception>
     public static AcceptedRisks Load(string? config, string folder, string root, DateOnly today)
     {
         var file = Locate(config, folder, root);
@@ -22,16 +26,17 @@ internal static class RisksFile
             : AcceptedRisks.None;
     }
 
-    /// <summary>Those of a system of many repositories: beside its <c>org.yml</c>, and in no parent, which may be a repository with risks of its own.</summary>
-    /// <param name="org">The file that the user named; null for the current folder.</param>
-    /// <param name="today">Day of the merge.</param>
+    /// <summary>Loads the accepted risks of a multi-repository system from the folder of its <c>org.yml</c>.</summary>
+    /// <remarks>Parent folders are not searched, because a parent may be a repository with its own accepted risks.</remarks>
+    /// <param name="org">The path of <c>org.yml</c>; null to use the current folder.</param>
+    /// <param name="today">The date of the merge.</param>
     public static AcceptedRisks LoadOfMerge(string? org, DateOnly today)
     {
         var folder = org is null ? Directory.GetCurrentDirectory() : Path.GetDirectoryName(Path.GetFullPath(org))!;
         return Load(null, folder, folder, today);
     }
 
-    /// <summary>Where it lies, or would be made.</summary>
+    /// <summary>Returns the path of the existing risks file, or the path at which it would be created.</summary>
     /// <inheritdoc cref="Load" path="/param"/>
     public static string Locate(string? config, string folder, string root) =>
         config is null

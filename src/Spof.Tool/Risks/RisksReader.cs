@@ -5,15 +5,15 @@ using static Spof.Tool.Settings.YamlValues;
 
 namespace Spof.Tool.Risks;
 
-/// <summary>Reads <c>.spof/risks.yml</c>. An entry that is wrong in any field is void: its finding stands, and a remark says which field.</summary>
+/// <summary>Parses <c>.spof/risks.yml</c>. An invalid entry accepts nothing and produces a remark that names the field.</summary>
 internal static class RisksReader
 {
     private const int LeastFingerprint = 8;
 
-    /// <param name="path">Path as messages show it.</param>
-    /// <param name="text">Text of the file.</param>
-    /// <param name="today">Day of the scan.</param>
-    /// <exception cref="SettingsException">The text is no YAML or no list.</exception>
+    /// <param name="path">The path to show in messages.</param>
+    /// <param name="text">The text of the file.</param>
+    /// <param name="today">The date of the scan.</param>
+    /// <exception cref="SettingsException">The text is not a YAML list.</exception>
     public static AcceptedRisks Read(string path, string text, DateOnly today)
     {
         var entries = ImmutableArray.CreateBuilder<RiskEntry>();

@@ -2,10 +2,10 @@ using Spof.Files;
 
 namespace Spof.Tool.Scanning;
 
-/// <summary>Where results are kept between scans: in the user's own cache, never in the scanned tree.</summary>
+/// <summary>Locates the scan cache, which is in the user's cache folder and never in the scanned tree.</summary>
 internal static class CacheLocation
 {
-    /// <summary>Names the folder; the word "off" turns the cache off.</summary>
+    /// <summary>The environment variable that overrides the cache folder. The value "off" disables the cache.</summary>
     public const string Variable = "SPOF_CACHE";
 
     /// <summary>Returns the full path of the cache for a scan.</summary>
@@ -39,9 +39,16 @@ internal static class CacheLocation
         }
 
         var home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
-        return OperatingSystem.IsMacOS() ? Path.Join(home, "Library", "Caches")
-            : Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } xdg && Path.IsPathRooted(xdg) ? xdg
-            : home.Length > 0 ? Path.Join(home, ".cache")
-            : null;
+        if (OperatingSystem.IsMacOS())
+        {
+            return Path.Join(home, "Library", "Caches");
+        }
+
+        if (Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } xdg && Path.IsPathRooted(xdg))
+        {
+            return xdg;
+        }
+
+        return home.Length > 0 ? Path.Join(home, ".cache") : null;
     }
 }

@@ -2,12 +2,12 @@ using Spof.Files;
 
 namespace Spof.Tool.Scanning;
 
-/// <summary>This process, as the budget of a scan measures and ends it.</summary>
+/// <summary>Lets a scan budget measure the resource use of the current process and terminate it.</summary>
 internal sealed class CurrentProcess : IMonitoredProcess
 {
     /// <summary>
-    /// Set by the entry point of the tool. It stays null where commands run inside another program, such as a test runner, whose CPU time
-    /// and memory are not those of a scan.
+    /// The process to monitor, set by the tool's entry point. It stays null if commands run inside another program, such as a
+    /// test runner, whose CPU time and memory are not those of a scan.
     /// </summary>
     public static CurrentProcess? Monitored { get; set; }
 

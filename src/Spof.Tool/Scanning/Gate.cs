@@ -1,19 +1,21 @@
 namespace Spof.Tool.Scanning;
 
-/// <param name="Code">Exit code.</param>
-/// <param name="Reason">Why, for the last line on stderr.</param>
+/// <summary>The pass or fail decision for a scan.</summary>
+/// <param name="Code">The exit code.</param>
+/// <param name="Reason">The explanation that is written as the last line on stderr.</param>
 internal sealed record GateResult(ExitCode Code, string Reason);
 
-/// <summary>Decides how a finished scan ends.</summary>
+/// <summary>Determines the exit code of a finished scan.</summary>
 internal static class Gate
 {
     private const string MissedTarget = "SPOF7030";
 
-    /// <param name="assessment">The answer.</param>
-    /// <param name="failOn">Level from which a finding fails; None never fails.</param>
-    /// <param name="strict">True when neither an input that was not wholly read nor a statement that does not apply must pass.</param>
-    /// <param name="budget">True when an entry point whose estimated availability misses its target fails, whatever the level of that finding.</param>
-    /// <param name="asked">The solution or project that the user asked about; null for a folder.</param>
+    /// <summary>Decides whether an assessment passes, fails or is inconclusive.</summary>
+    /// <param name="assessment">The result of the scan.</param>
+    /// <param name="failOn">The lowest severity that fails the gate; <c>None</c> never fails.</param>
+    /// <param name="strict">True to reject inputs that were not fully read and settings that do not apply.</param>
+    /// <param name="budget">True to fail if an entry point misses its SLO, regardless of the severity of that finding.</param>
+    /// <param name="asked">The solution or project that the user specified; null for a folder.</param>
     public static GateResult JudgeAssessment(
         Assessment assessment,
         FindingLevel failOn,
@@ -22,7 +24,7 @@ internal static class Gate
         string? asked = null
     )
     {
-        // The failed unit may hold anything, so it also rules out the answer that there is nothing to analyze.
+        // The input that failed may contain anything, so this check comes before the one for "nothing to analyze".
         if (
             failOn != FindingLevel.None
             && assessment.System.Gaps.FirstOrDefault(g => g is { IsInternalError: true, IsError: true }) is { } fault
@@ -45,10 +47,15 @@ internal static class Gate
         var judged = assessment.System.JudgedTargets.ToArray();
         if (NothingToAnalyse.Because(assessment.System, judged, asked) is { } reason)
         {
-            // Where all there is deploys the system in a form that is not read, something was found, and no verdict is possible.
+            // If all deployment files are in an unsupported format, there is something to analyze but no result is possible.
             var isUnread = asked is null && assessment.System.Targets.IsEmpty && assessment.Basis == AnswerBasis.TooLittle;
-            return !isUnread ? new GateResult(ExitCode.Nothing, reason)
-                : failOn == FindingLevel.None ? new GateResult(ExitCode.Passed, "passed (fail-on none)")
+            if (!isUnread)
+            {
+                return new GateResult(ExitCode.Nothing, reason);
+            }
+
+            return failOn == FindingLevel.None
+                ? new GateResult(ExitCode.Passed, "passed (fail-on none)")
                 : new GateResult(ExitCode.Incomplete, "inconclusive: no deployment file was read");
         }
 
@@ -81,7 +88,7 @@ internal static class Gate
         var alone = assessment.Basis == AnswerBasis.CodeAlone ? ", code only: no deployment files were found" : "";
         var failure = new GateResult(ExitCode.Gate, string.Join("; ", reasons) + alone);
 
-        // These findings are certain, however much else is unknown.
+        // These findings are certain, so they fail the gate even if the scan is otherwise inconclusive.
         if (Array.Exists(open, f => f.RuleId is ChangeRules.Outage or ChangeRules.LostRedundancy && f.Level >= failOn))
         {
             return failure;
@@ -159,7 +166,7 @@ internal static class Gate
             : null;
     }
 
-    /// <summary>Returns why the absence of findings is no pass; null if it is one.</summary>
+    /// <summary>Returns why a scan without failing findings is still inconclusive; null if it passes.</summary>
     private static string? FindDoubt(Assessment assessment, Finding[] open)
     {
         string[] names =
@@ -177,7 +184,7 @@ internal static class Gate
         return failed is not null && assessment.LeastCoverage > 0 ? $"some {failed.Deploys} files could not be rendered" : null;
     }
 
-    /// <summary>An entry point with a target and without an estimate: nobody knows whether it keeps to it.</summary>
+    /// <summary>Returns an entry point that has an SLO but no availability estimate, or null if there is none.</summary>
     private static EntryPoint? NotEstimated(Assessment assessment)
     {
         var estimated = assessment

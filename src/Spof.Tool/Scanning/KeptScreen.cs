@@ -7,19 +7,19 @@ using Spof.Manifests;
 
 namespace Spof.Tool.Scanning;
 
-/// <summary>What a scan wrote to the standard streams and how it ended, kept for the next one that asks the same of the same files.</summary>
+/// <summary>Caches the console output and exit code of a scan for later scans with the same command line and files.</summary>
 internal sealed class KeptScreen
 {
-    /// <summary>An answer that is longer is no screen: it costs less to write it anew than to keep it.</summary>
+    /// <summary>The maximum number of characters to cache. Longer output is cheaper to regenerate than to store.</summary>
     private const int MaxLength = 4 * 1024 * 1024;
 
     private readonly AnswerCache _cache;
     private readonly CancellationToken _cancellationToken;
 
-    /// <param name="cacheFolder">Where it is kept.</param>
-    /// <param name="place">What is scanned.</param>
-    /// <param name="question">The command line, and whatever else decides what is written.</param>
-    /// <param name="cancellationToken">Stops looking.</param>
+    /// <param name="cacheFolder">The folder of the cache.</param>
+    /// <param name="place">The scanned paths.</param>
+    /// <param name="question">The command line and all other values that affect the output.</param>
+    /// <param name="cancellationToken">Cancels cache lookups and writes.</param>
     public KeptScreen(
         string cacheFolder,
         (string Folder, string? ProjectFile, string Root) place,
@@ -38,8 +38,8 @@ internal sealed class KeptScreen
         _cancellationToken = cancellationToken;
     }
 
-    /// <summary>Writes what an earlier scan wrote.</summary>
-    /// <returns>Its exit code; null when there was none, and nothing is written.</returns>
+    /// <summary>Writes the cached output of an earlier scan.</summary>
+    /// <returns>The cached exit code, or null on a cache miss, in which case nothing is written.</returns>
     public int? Show(TextWriter stdout, TextWriter stderr)
     {
         if (_cache.Find(_cancellationToken) is not { } kept)
@@ -54,7 +54,7 @@ internal sealed class KeptScreen
         return exitCode;
     }
 
-    /// <summary>Writes the answer of a scan, and keeps it.</summary>
+    /// <summary>Writes the output of a scan and caches it.</summary>
     public void Write(int exitCode, TextWriter stdout, TextWriter stderr, Action<TextWriter, TextWriter> write)
     {
         using var toOutput = new StringWriter { NewLine = stdout.NewLine };
@@ -82,7 +82,7 @@ internal sealed class KeptScreen
         _cache.Store(answer.GetBuffer().AsSpan(0, (int)answer.Length), _cancellationToken);
     }
 
-    /// <summary>Each part of the tool that has a say in the answer, as it was built.</summary>
+    /// <summary>Returns the module version IDs of the assemblies that affect the output.</summary>
     private static IEnumerable<string> Parts() =>
         new[] { typeof(KeptScreen), typeof(ManifestReader), typeof(Linker), typeof(SystemAnalyzer), typeof(TextReport) }.Select(
             t => t.Assembly.ManifestModule.ModuleVersionId.ToString()

@@ -1,12 +1,12 @@
 namespace Spof.Tool.Scanning;
 
-/// <summary>A question about a system of which too little was found for any answer.</summary>
+/// <summary>The exception that is thrown when a scan finds too little of a system to produce a result.</summary>
 internal sealed class NothingToAnalyse(string reason) : Exception(reason)
 {
-    /// <summary>Why nothing about a system can be judged; null when something can.</summary>
+    /// <summary>Returns the reason why a system cannot be analyzed, or null if it can.</summary>
     /// <param name="system">The system.</param>
-    /// <param name="judged">The targets that the answer is about.</param>
-    /// <param name="asked">The solution or project that the user asked about; null for a folder.</param>
+    /// <param name="judged">The deployment targets selected for analysis.</param>
+    /// <param name="asked">The solution or project that the user specified; null for a folder.</param>
     public static string? Because(SystemModel system, IReadOnlyCollection<DeploymentTarget> judged, string? asked)
     {
         if (asked is not null && system.Projects.IsEmpty)
@@ -26,14 +26,22 @@ internal sealed class NothingToAnalyse(string reason) : Exception(reason)
             : null;
     }
 
-    /// <summary>The same for a question about what runs, which code alone does not answer.</summary>
+    /// <summary>Returns the reason why a command that requires a deployment target cannot run, or null if it can.</summary>
     /// <inheritdoc cref="Because"/>
-    public static string? BecauseNothingRuns(SystemModel system, IReadOnlyCollection<DeploymentTarget> judged, string? asked) =>
-        Because(system, judged, asked)
-        ?? (
-            system.Targets.IsEmpty ? "Nothing to analyze: no manifest describes the services and their replicas."
-            : judged.Count == 0 && system.Targets.All(t => t.Role != TargetRole.Judged)
-                ? "Nothing to analyze: all targets are for tests, examples or development. Select one with --target."
-            : null
-        );
+    public static string? BecauseNothingRuns(SystemModel system, IReadOnlyCollection<DeploymentTarget> judged, string? asked)
+    {
+        if (Because(system, judged, asked) is { } reason)
+        {
+            return reason;
+        }
+
+        if (system.Targets.IsEmpty)
+        {
+            return "Nothing to analyze: no manifest describes the services and their replicas.";
+        }
+
+        return judged.Count == 0 && system.Targets.All(t => t.Role != TargetRole.Judged)
+            ? "Nothing to analyze: all targets are for tests, examples or development. Select one with --target."
+            : null;
+    }
 }

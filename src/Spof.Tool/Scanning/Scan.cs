@@ -7,7 +7,9 @@ using Spof.Tool.Settings;
 
 namespace Spof.Tool.Scanning;
 
-/// <summary>Drives the one flow: read code and manifests side by side, link, analyse, judge.</summary>
+/// <summary>
+/// Runs a scan: reads code and manifests in parallel, links them, analyzes the system and applies the settings.
+/// </summary>
 internal static class Scan
 {
     /// <summary>Runs a scan with a budget of its own.</summary>
@@ -37,7 +39,7 @@ internal static class Scan
         });
     }
 
-    /// <summary>Reads a repository, and links it as one part of a larger system.</summary>
+    /// <summary>Reads a repository and links it as one part of a larger system, leaving external references unresolved.</summary>
     public static Task<OpenSystem> ReadOpenAsync(
         ScanRequest request,
         ScanBudget budget,
@@ -45,7 +47,9 @@ internal static class Scan
         CancellationToken cancellationToken
     ) => ReadAsync(request, budget, progress, Linker.LinkOpen, linked => linked.System, cancellationToken);
 
-    /// <summary>Reads and links. What was read stays behind here: of a large system it would fill the memory beside the answer.</summary>
+    /// <summary>
+    /// Reads and links the inputs. The input models are not returned, so their memory is freed before the analysis.
+    /// </summary>
     private static async Task<T> ReadAsync<T>(
         ScanRequest request,
         ScanBudget budget,
@@ -62,7 +66,8 @@ internal static class Scan
         var declared = await manifests;
         if (!code.PackageCatalogues.IsEmpty)
         {
-            // The packages are known only now. Few have such models, so the manifests do not wait for the code.
+            // Catalogs from packages are known only after the code is read. They are rare, so the first read does not wait
+            // for them.
             var catalogues = manifestOptions.Catalogues.AddRange(code.PackageCatalogues);
             declared = ManifestReader.Read(manifestOptions with { Catalogues = catalogues }, cancellationToken);
         }
@@ -90,7 +95,7 @@ internal static class Scan
             : linked;
     }
 
-    /// <summary>Where there is a choice, the default would be judged in place of an environment that is misspelt.</summary>
+    /// <summary>Throws if the requested environment is unknown. Otherwise a typo would silently select the default one.</summary>
     private static void RefuseUnknownEnvironment(ScanRequest request, CodeModel code, ManifestModel declared)
     {
         string[] found =
@@ -183,7 +188,9 @@ internal static class Scan
             Exclude = request.Settings.Exclude,
         };
 
-    /// <summary>The solution that was asked for or that alone stands at the top, else the folder.</summary>
+    /// <summary>
+    /// Returns the name of the requested solution or project, else of the only top-level solution, else of the folder.
+    /// </summary>
     private static string SystemName(ScanRequest request, CodeModel code)
     {
         var atTop = code.Solutions.Where(s => !s.Contains('/')).ToArray();

@@ -6,16 +6,16 @@ using Spof.Tool.Output;
 
 namespace Spof.Tool.Scanning;
 
-/// <summary>What to scan, as the command line and <c>spof.yml</c> say together.</summary>
+/// <summary>The inputs and settings of a scan, combined from the command line and <c>spof.yml</c>.</summary>
 internal sealed record ScanRequest
 {
-    /// <summary>Folder whose manifests are read and to which all paths in the answer are relative.</summary>
+    /// <summary>The scanned folder. All paths in the result are relative to it.</summary>
     public required string Folder { get; init; }
 
-    /// <summary>Solution or project file when one was named; null to find what the folder holds.</summary>
+    /// <summary>The solution or project file that the user specified; null to discover the projects in the folder.</summary>
     public string? ProjectFile { get; init; }
 
-    /// <summary>Root of the repository: build files above the folder count up to it, and no path above it is followed.</summary>
+    /// <summary>The repository root. Build files in parent folders are read up to it, and no path above it is followed.</summary>
     public required string Root { get; init; }
 
     public required SpofSettings Settings { get; init; }
@@ -23,52 +23,51 @@ internal sealed record ScanRequest
     /// <summary>Multiplies the limits on steps, CPU time and memory; positive infinity removes them.</summary>
     public double LimitFactor { get; init; } = 1;
 
-    /// <summary>Risks that someone took.</summary>
+    /// <summary>The accepted risks from <c>.spof/risks.yml</c>.</summary>
     public AcceptedRisks Risks { get; init; } = AcceptedRisks.None;
 
-    /// <summary>Day of the scan, for the end of acceptances.</summary>
+    /// <summary>The date against which the expiry of accepted risks is checked.</summary>
     public DateOnly Today { get; init; }
 
     public string? Environment { get; init; }
 
     public string? Target { get; init; }
 
-    /// <summary>Largest number of losses in a cut set.</summary>
+    /// <summary>The maximum number of failures in a minimal cut set.</summary>
     public int MaxOrder { get; init; } = AnalysisOptions.Default.MaxOrder;
 
-    /// <summary>What every load is multiplied by.</summary>
+    /// <summary>The factor by which every declared or derived load is multiplied.</summary>
     public decimal LoadFactor { get; init; } = 1;
 
-    /// <summary>True when the SDK evaluates the projects.</summary>
+    /// <summary>Whether the projects are evaluated with the installed .NET SDK.</summary>
     public bool IsExact { get; init; }
 
-    /// <summary>True when packages are restored first.</summary>
+    /// <summary>Whether NuGet packages are restored before the scan.</summary>
     public bool Restores { get; init; }
 
-    /// <summary>True when the entries of programs are not followed.</summary>
+    /// <summary>Whether the call-graph analysis of routes, consumers and jobs is skipped.</summary>
     public bool SkipsEntries { get; init; }
 
-    /// <summary>Folder that keeps what reading the code gave, for the next scan of the same inputs; null for none.</summary>
+    /// <summary>The folder that caches code analysis results between scans; null to disable the cache.</summary>
     public string? CacheFolder { get; init; }
 
-    /// <summary>Full path of the binary log of a build; null for none.</summary>
+    /// <summary>The full path of an MSBuild binary log; null for none.</summary>
     public string? BinaryLog { get; init; }
 
-    /// <summary>Full path of the baseline that the repository keeps, or would keep.</summary>
-    /// <exception cref="UserError">It leads out of the root.</exception>
+    /// <summary>The full path of the repository's baseline file, which may not exist yet.</summary>
+    /// <exception cref="UserError">The path is outside the root.</exception>
     public string BaselineFile => RepositoryFile.Inside(Root, Path.Combine(Folder, Settings.Baseline ?? EarlierState.UsualFile));
 
-    /// <summary>The scanned folder as seen from the root, with a trailing slash; empty for the root itself.</summary>
+    /// <summary>The scanned folder relative to the root, with a trailing slash; empty for the root itself.</summary>
     public string Prefix => Folder == Root ? "" : Path.GetRelativePath(Root, Folder).Replace('\\', '/') + "/";
 
     /// <summary>Creates the budget for one scan.</summary>
     public ScanBudget CreateBudget() => new(LimitFactor, CurrentProcess.Monitored);
 
-    /// <summary>The text of a scanned file; null for one that is not there.</summary>
-    public string? ReadFile(string relativePath) =>
-        Path.GetFullPath(Path.Combine(Folder, relativePath)) is var path
-        && new ScanRoot(Root, Folder).Contains(path)
-        && File.Exists(path)
-            ? File.ReadAllText(path)
-            : null;
+    /// <summary>Returns the text of a scanned file, or null if it does not exist or is outside the root.</summary>
+    public string? ReadFile(string relativePath)
+    {
+        var path = Path.GetFullPath(Path.Combine(Folder, relativePath));
+        return new ScanRoot(Root, Folder).Contains(path) && File.Exists(path) ? File.ReadAllText(path) : null;
+    }
 }

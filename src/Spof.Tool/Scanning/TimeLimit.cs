@@ -1,21 +1,18 @@
 namespace Spof.Tool.Scanning;
 
-/// <summary>
-/// Gives work up after a time. The work is asked to stop; where it does not hear, because it computes without looking at its token, the
-/// process ends.
-/// </summary>
+/// <summary>Runs an operation with a timeout. If the operation ignores the cancellation, the process is terminated.</summary>
 internal static class TimeLimit
 {
-    /// <summary>How long work has for its end once it was asked to stop; it may have processes to end and files to remove.</summary>
+    /// <summary>The time that a canceled operation has to stop its child processes and delete its files.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
-    /// <param name="seconds">The time; null for none.</param>
-    /// <param name="work">What to do; it stops when its token asks for it. It writes nothing that has to be whole.</param>
-    /// <param name="cancellationToken">The user's own wish to stop.</param>
-    /// <param name="end">Ends the process when the work does not stop; null for the real thing.</param>
-    /// <param name="grace">How long the work has for its end; null for two seconds.</param>
-    /// <exception cref="TimeLimitReached">The work was not done in time.</exception>
-    /// <exception cref="OperationCanceledException">The user stopped it.</exception>
+    /// <param name="seconds">The timeout in seconds; null for none.</param>
+    /// <param name="work">The operation. It must not write output that would be corrupt if the process is terminated.</param>
+    /// <param name="cancellationToken">The token that is canceled when the user interrupts the command.</param>
+    /// <param name="end">Called if the operation does not stop within the grace period; null to terminate the process.</param>
+    /// <param name="grace">The time that the operation has to stop after the timeout; null for two seconds.</param>
+    /// <exception cref="TimeLimitReached">The operation timed out.</exception>
+    /// <exception cref="OperationCanceledException">The user canceled the operation.</exception>
     public static async Task<T> RunAsync<T>(
         int? seconds,
         Func<CancellationToken, Task<T>> work,
@@ -24,7 +21,7 @@ internal static class TimeLimit
         TimeSpan? grace = null
     )
     {
-        // On a thread of the pool, so that an interrupt is answered while the work computes.
+        // The operation runs on the thread pool, so that Ctrl+C is handled while it computes.
         if (seconds is not { } limit)
         {
             return await Task.Run(() => work(cancellationToken), cancellationToken);
@@ -48,7 +45,7 @@ internal static class TimeLimit
         }
     }
 
-    /// <summary>A thread of its own: those of the pool may all be busy with what does not end.</summary>
+    /// <summary>Starts a dedicated watchdog thread, because the operation may occupy all thread pool threads.</summary>
     private static void Watch(ManualResetEventSlim isDone, TimeSpan time, Action end)
     {
         var watch = new Thread(() =>

@@ -3,10 +3,10 @@ using static Spof.Tool.Settings.YamlValues;
 
 namespace Spof.Tool.Settings;
 
-/// <summary>Reads the text of <c>org.yml</c>; as in <c>spof.yml</c>, what is not known is an error.</summary>
+/// <summary>Parses the text of <c>org.yml</c>. As in <c>spof.yml</c>, an unknown key is an error.</summary>
 internal static class OrganizationReader
 {
-    /// <exception cref="SettingsException">The text is no YAML, or a key or value is wrong.</exception>
+    /// <exception cref="SettingsException">The text is not valid YAML, or a key or value is invalid.</exception>
     public static OrganizationSettings Read(string path, string text)
     {
         var root = ReadOne(path, text);

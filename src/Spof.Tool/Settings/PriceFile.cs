@@ -3,12 +3,12 @@ using static Spof.Tool.Settings.YamlValues;
 
 namespace Spof.Tool.Settings;
 
-/// <summary>Reads what changes cost from a YAML file; a price that it does not state keeps its relative default.</summary>
+/// <summary>Reads the prices of fixes from a YAML file. An omitted price keeps its relative default.</summary>
 internal static class PriceFile
 {
     private const double Most = 1e9;
 
-    /// <exception cref="SettingsException">The text is no YAML, or a key or value is wrong; the message names file and line.</exception>
+    /// <exception cref="SettingsException">The text is not valid YAML, or a key or value is invalid.</exception>
     public static PriceList Read(string path, string text)
     {
         if (ReadOne(path, text) is not { } root)

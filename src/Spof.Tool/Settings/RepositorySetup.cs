@@ -20,17 +20,18 @@ internal enum SetupAction
     Skipped,
 }
 
-/// <summary>What <c>spof init</c> did about one file.</summary>
-/// <param name="Action">What was done.</param>
+/// <summary>The result of <c>spof init</c> for one file.</summary>
+/// <param name="Action">Whether the file was written, kept or skipped.</param>
 /// <param name="Name">The path as the user would type it, or the kind of file if no path was chosen.</param>
-/// <param name="Reason">The next step for a written file; else why it was not written.</param>
+/// <param name="Reason">The next step if the file was written; otherwise, the reason why it was not.</param>
 internal sealed record SetupStep(SetupAction Action, string Name, string Reason)
 {
-    /// <summary>The action as text and JSON show it.</summary>
+    /// <summary>The lowercase name of the action, as shown in text and JSON output.</summary>
     public string ActionName => Action.ToString().ToLowerInvariant();
 }
 
-/// <summary>Writes the files of <c>spof init</c>. Each method throws <see cref="UserError"/> if its file is outside the root or malformed.</summary>
+/// <summary>Writes the files of <c>spof init</c>.</summary>
+/// <remarks>Each method throws <see cref="UserError"/> if its file is outside the root or malformed.</remarks>
 /// <param name="request">The scanned repository.</param>
 /// <param name="overwrites">True to replace an existing configuration file and pipeline.</param>
 internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
@@ -38,7 +39,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
     private const string PackageId = "spofanalyzers.tool";
     private const string AlreadyExists = "It already exists. Use --force to overwrite it.";
 
-    /// <summary>For each CI system: the files that identify it, where the template goes, and the next step.</summary>
+    /// <summary>The supported CI systems, each with the files that identify it, the template's path and the next step.</summary>
     private static readonly (string Name, string[] Signs, string File, string Next)[] Pipelines =
     [
         ("gitlab", [".gitlab-ci.yml"], ".gitlab/spof.yml", "Add 'include: { local: .gitlab/spof.yml }' to .gitlab-ci.yml."),
@@ -147,7 +148,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
         return new(SetupAction.Wrote, RepositoryFile.Shown(file), next);
     }
 
-    /// <summary>Adds to a file that other tools or people also write, unless it already contains the sign.</summary>
+    /// <summary>Adds content to a file that others also edit, unless it already contains <paramref name="sign"/>.</summary>
     private SetupStep Extend(string file, string sign, Func<string, string> add, string next)
     {
         var text = RepositoryFile.Read(request.Root, file);

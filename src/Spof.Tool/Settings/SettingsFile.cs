@@ -4,16 +4,17 @@ using Spof.Files;
 
 namespace Spof.Tool.Settings;
 
-/// <summary>Finds and reads <c>spof.yml</c>, and finds what stands beside it.</summary>
+/// <summary>Finds and reads <c>spof.yml</c> and the configuration files next to it.</summary>
 internal static class SettingsFile
 {
     private static readonly string[] Names = ["spof.yml", "spof.yaml", Path.Combine(".config", "spof.yml")];
 
-    /// <param name="named">File named by the user; null to look in the folder and its parents up to the root.</param>
-    /// <param name="folder">Scanned folder.</param>
-    /// <param name="root">Root of the repository.</param>
-    /// <exception cref="UserError">The named file is missing, or a link leads out of the root.</exception>
-    /// <exception cref="SettingsException">The file is wrong.</exception>
+    /// <summary>Loads the settings, or returns the defaults if there is no configuration file.</summary>
+    /// <param name="named">The file that the user specified; null to search the folder and its parents up to the root.</param>
+    /// <param name="folder">The scanned folder.</param>
+    /// <param name="root">The repository root.</param>
+    /// <exception cref="UserError">The specified file is missing, or a symbolic link points outside the root.</exception>
+    /// <exception cref="SettingsException">The file is invalid.</exception>
     public static SpofSettings Load(string? named, string folder, string root)
     {
         if (Locate(named, folder, root) is not { } file)
@@ -26,14 +27,23 @@ internal static class SettingsFile
         return SettingsReader.Read(Shown(file, folder), text) with { Hash = Convert.ToHexStringLower(hash) };
     }
 
-    /// <summary>Its full path; null where there is none.</summary>
+    /// <summary>Returns the full path of the configuration file, or null if there is none.</summary>
     /// <inheritdoc cref="Load"/>
-    public static string? Locate(string? named, string folder, string root) =>
-        named is null ? Find(Names, folder, root)
-        : File.Exists(named) ? Path.GetFullPath(named)
-        : throw new UserError($"The configuration file '{named}' does not exist.");
+    public static string? Locate(string? named, string folder, string root)
+    {
+        if (named is null)
+        {
+            return Find(Names, folder, root);
+        }
 
-    /// <summary>The first of these files in the folder, or in the nearest parent up to the root; null where there is none.</summary>
+        return File.Exists(named)
+            ? Path.GetFullPath(named)
+            : throw new UserError($"The configuration file '{named}' does not exist.");
+    }
+
+    /// <summary>
+    /// Returns the first of these files in the folder or its nearest parent up to the root; null if none exists.
+    /// </summary>
     public static string? Find(IReadOnlyCollection<string> names, string folder, string root)
     {
         for (var at = folder; at is not null; at = at == root ? null : Path.GetDirectoryName(at))
@@ -47,11 +57,11 @@ internal static class SettingsFile
         return null;
     }
 
-    /// <summary>The path as messages show it.</summary>
+    /// <summary>Returns the path relative to the scanned folder, with forward slashes, for use in messages.</summary>
     public static string Shown(string file, string folder) => Path.GetRelativePath(folder, file).Replace('\\', '/');
 
-    /// <summary>The text of a file; one of the repository must be a regular file and must not lead out of it.</summary>
-    /// <exception cref="UserError">A link leads out of the root, or the file is none of the regular ones or cannot be read.</exception>
+    /// <summary>Returns the text of a file. A file below the root must be a regular file that does not link outside it.</summary>
+    /// <exception cref="UserError">The file links outside the root, is not a regular file, or cannot be read.</exception>
     public static string Read(string file, string root)
     {
         try

@@ -4,10 +4,11 @@ using static Spof.Tool.Settings.YamlValues;
 
 namespace Spof.Tool.Settings;
 
-/// <summary>Reads the text of <c>spof.yml</c>. Every key, value or rule that is not known is an error with a suggestion: a typo must not change the verdict.</summary>
+/// <summary>Parses the text of <c>spof.yml</c>.</summary>
+/// <remarks>An unknown key, value or rule is an error with a suggestion, because a typo must not change the result.</remarks>
 internal static class SettingsReader
 {
-    /// <exception cref="SettingsException">The text is no YAML, or a key or value is wrong; the message names file and line.</exception>
+    /// <exception cref="SettingsException">The text is not valid YAML, or a key or value is invalid.</exception>
     public static SpofSettings Read(string path, string text)
     {
         if (ReadOne(path, text) is not { } root)
@@ -137,7 +138,7 @@ internal static class SettingsReader
         };
     }
 
-    /// <summary>Load and capacity only say something together.</summary>
+    /// <summary>Parses a <c>capacity</c> mapping. It requires <c>max</c> and <c>load</c>, as neither is useful alone.</summary>
     private static Capacity Capacity(YamlNode node)
     {
         const double Most = 1e15;

@@ -4,7 +4,7 @@ using static Spof.Tool.Settings.YamlValues;
 
 namespace Spof.Tool.Settings;
 
-/// <summary>A first <c>spof.yml</c>: what a scan has found stands in comments, ready to be said.</summary>
+/// <summary>Generates an initial <c>spof.yml</c> with commented-out settings for what a scan has found.</summary>
 internal static class SettingsTemplate
 {
     private const int MostRows = 12;
@@ -35,8 +35,8 @@ internal static class SettingsTemplate
             + "\ngate:\n  failOn: error\n";
     }
 
-    /// <summary>The text of a file that names no baseline, with the usual one.</summary>
-    /// <exception cref="UserError">It is written in a way that no line can be added to.</exception>
+    /// <summary>Adds the default <c>gate.baseline</c> setting to the text of a configuration file that has none.</summary>
+    /// <exception cref="UserError">The <c>gate</c> key is not a block mapping, so no line can be added to it.</exception>
     public static string WithBaseline(string text)
     {
         const string Entry = "baseline: " + EarlierState.UsualFile;

@@ -4,33 +4,41 @@ using Spof.Manifests.Yaml;
 
 namespace Spof.Tool.Settings;
 
-/// <summary>Typed values of a settings file. What is not of the expected shape is an error with its place, never a default.</summary>
+/// <summary>Reads typed values from a YAML settings file.</summary>
+/// <remarks>A value of the wrong shape is never replaced by a default. It causes an error with its location.</remarks>
 internal static class YamlValues
 {
-    /// <summary>The only document; null when the file says nothing.</summary>
-    /// <exception cref="SettingsException">The text is no YAML, or holds several documents.</exception>
+    /// <summary>Parses the only document of a file. Returns null if the file is empty.</summary>
+    /// <exception cref="SettingsException">The text is not valid YAML or has several documents.</exception>
     public static YamlNode? ReadOne(string path, string text)
     {
         var file = YamlReader.Read(path, text);
-        return file.Errors.Count > 0 ? throw new SettingsException(file.Errors[0].At, file.Errors[0].Message)
-            : file.Documents.Count > 1
-                ? throw new SettingsException(file.Documents[1].At, "the file must contain only one YAML document")
-            : file.Documents.Count == 0 || file.Documents[0].IsNull ? null
-            : file.Documents[0];
+        if (file.Errors.Count > 0)
+        {
+            throw new SettingsException(file.Errors[0].At, file.Errors[0].Message);
+        }
+
+        if (file.Documents.Count > 1)
+        {
+            throw new SettingsException(file.Documents[1].At, "the file must contain only one YAML document");
+        }
+
+        return file.Documents.Count == 0 || file.Documents[0].IsNull ? null : file.Documents[0];
     }
 
-    /// <summary>The mapping under a key, its own keys checked; null when the key is absent.</summary>
-    /// <exception cref="SettingsException">The value is no mapping, or has a key that is not known.</exception>
+    /// <summary>Returns the mapping under a key after validating its keys, or null if the key is absent.</summary>
+    /// <exception cref="SettingsException">The value is not a mapping or has an unknown key.</exception>
     public static YamlNode? Mapping(YamlNode? parent, string key, params string[] known)
     {
         CheckKeys(parent?[key], $"'{key}'", known);
         return parent?[key];
     }
 
-    /// <param name="node">What must be a mapping; null is fine.</param>
-    /// <param name="name">What messages call it.</param>
-    /// <param name="known">All keys that it may have.</param>
-    /// <exception cref="SettingsException">The node is no mapping, or has a key that is not known.</exception>
+    /// <summary>Validates that a node is a mapping with only allowed keys.</summary>
+    /// <param name="node">The node to validate; null is valid.</param>
+    /// <param name="name">The name of the node in error messages.</param>
+    /// <param name="known">The allowed keys.</param>
+    /// <exception cref="SettingsException">The node is not a mapping or has an unknown key.</exception>
     public static void CheckKeys(YamlNode? node, string name, params string[] known)
     {
         if (node is null or { IsNull: true })
@@ -58,13 +66,13 @@ internal static class YamlValues
         }
     }
 
-    /// <summary>The entries of a mapping whose keys are names of the user.</summary>
+    /// <summary>Returns the entries of a mapping whose keys are chosen by the user; empty if the key is absent.</summary>
     public static IReadOnlyList<YamlEntry> Entries(YamlNode? parent, string key) =>
         parent?[key] is var node && node is null or { IsNull: true } or YamlMapping
             ? node?.Entries ?? []
             : throw Wrong(node, key, "a mapping");
 
-    /// <summary>Such as "; did you mean 'until'?"; null when nothing is near.</summary>
+    /// <summary>Returns a message suffix such as "; did you mean 'until'?", or null if no candidate is similar.</summary>
     public static string? Suggestion(string text, IEnumerable<string> known)
     {
         var near = known.MinBy(k => EditDistance.Between(k.ToLowerInvariant(), text.ToLowerInvariant()))!;
@@ -73,14 +81,15 @@ internal static class YamlValues
 
     public static IReadOnlyList<YamlNode> Items(YamlNode? parent, string key) => ItemsOf(parent?[key], $"'{key}'");
 
-    /// <param name="node">What must be a list; null is an empty one.</param>
-    /// <param name="name">What messages call it.</param>
+    /// <summary>Returns the items of a node that must be a list.</summary>
+    /// <param name="node">The list; null counts as an empty list.</param>
+    /// <param name="name">The name of the node in error messages.</param>
     public static IReadOnlyList<YamlNode> ItemsOf(YamlNode? node, string name) =>
         node is null or { IsNull: true } or YamlSequence
             ? node?.Items ?? []
             : throw new SettingsException(node.At, $"{name} must be a list");
 
-    /// <summary>One text, or a list of them.</summary>
+    /// <summary>Returns the strings under a key, whose value may be one string or a list of strings.</summary>
     public static ImmutableArray<string> Texts(YamlNode? parent, string key)
     {
         const string Expected = "a string or a list of strings";
@@ -101,15 +110,18 @@ internal static class YamlValues
             ? text
             : throw new SettingsException(node[key]?.At ?? node.At, $"'{key}' is missing");
 
-    public static double? Number(YamlNode? parent, string key, double min, double max) =>
-        parent?[key] is not { } node ? null
-        : double.TryParse(node.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
-        && value >= min
-        && value <= max
-            ? value
-        : throw Wrong(node, key, $"a number from {min} to {max}");
+    public static double? Number(YamlNode? parent, string key, double min, double max)
+    {
+        if (parent?[key] is not { } node)
+        {
+            return null;
+        }
 
-    /// <summary>A number with its unit: 90s, 30m, 4h or 2d.</summary>
+        var isNumber = double.TryParse(node.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value);
+        return isNumber && value >= min && value <= max ? value : throw Wrong(node, key, $"a number from {min} to {max}");
+    }
+
+    /// <summary>Returns a duration such as 90s, 30m, 4h or 2d, or null if the key is absent.</summary>
     public static TimeSpan? Duration(YamlNode? parent, string key)
     {
         if (parent?[key] is not { } node)
@@ -137,26 +149,40 @@ internal static class YamlValues
             : throw Wrong(node, key, "a duration such as 90s, 30m, 4h or 2d");
     }
 
-    public static int? Integer(YamlNode? parent, string key, int min, int max) =>
-        parent?[key] is not { } node ? null
-        : node.Integer is { } value && value >= min && value <= max ? value
-        : throw Wrong(node, key, $"a whole number from {min} to {max}");
+    public static int? Integer(YamlNode? parent, string key, int min, int max)
+    {
+        if (parent?[key] is not { } node)
+        {
+            return null;
+        }
+
+        return node.Integer is { } value && value >= min && value <= max
+            ? value
+            : throw Wrong(node, key, $"a whole number from {min} to {max}");
+    }
 
     public static bool? Boolean(YamlNode? parent, string key) =>
         parent?[key] is not { } node ? null : node.Boolean ?? throw Wrong(node, key, "true or false");
 
     public static T? OneOf<T>(YamlNode? parent, string key)
-        where T : struct, Enum =>
-        parent?[key] is not { } node ? null
-        : Enum.TryParse<T>(node.Text, ignoreCase: true, out var value) && !char.IsDigit(node.Text![0]) && node.Text[0] != '-'
-            ? value
-        : throw Wrong(node, key, $"one of {string.Join(", ", Enum.GetNames<T>().Select(CamelCase))}");
+        where T : struct, Enum
+    {
+        if (parent?[key] is not { } node)
+        {
+            return null;
+        }
 
-    /// <summary>A value that is not what its key asks for.</summary>
+        // Enum.TryParse also accepts numbers, which are not valid here.
+        return Enum.TryParse<T>(node.Text, ignoreCase: true, out var value) && !char.IsDigit(node.Text![0]) && node.Text[0] != '-'
+            ? value
+            : throw Wrong(node, key, $"one of {string.Join(", ", Enum.GetNames<T>().Select(CamelCase))}");
+    }
+
+    /// <summary>Creates the exception for a value that is not of the form that its key requires.</summary>
     public static SettingsException Wrong(YamlNode node, string key, string expected) =>
         new(node.At, $"'{key}' must be {expected}");
 
-    /// <summary>A text as a file that the tool writes holds it: on one line, and read back as a text whatever it says.</summary>
+    /// <summary>Formats text as a single-line, single-quoted YAML scalar, which is always read back as a string.</summary>
     public static string Quoted(string text) => $"'{SafeText.MakeSafe(text, 1000).Replace("'", "''", StringComparison.Ordinal)}'";
 
     private static string CamelCase(string name) => char.ToLowerInvariant(name[0]) + name[1..];

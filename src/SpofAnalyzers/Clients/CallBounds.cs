@@ -2,57 +2,69 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Clients;
 
-/// <summary>How often one call of a client may become a request, and how long it may take, with everything that stands around it.</summary>
-/// <param name="Resilience">Sum of the client, its handlers and what executes the call.</param>
-/// <param name="IsDefaultLimit">True when nobody states a time, so that the client's own one holds.</param>
+/// <summary>The worst-case retries and duration of a client's calls, including all surrounding resilience strategies.</summary>
+/// <param name="Resilience">The combined resilience of the client, its handlers and the pipelines that execute the call.</param>
+/// <param name="IsDefaultLimit">True if no timeout is configured, so the default timeout of the client applies.</param>
 internal sealed record CallBounds(ResilienceFact Resilience, bool IsDefaultLimit)
 {
-    /// <summary>Seconds after which an <c>HttpClient</c> gives up when nobody says otherwise; for a call with all retries of its handlers.</summary>
+    /// <summary>The default of <c>HttpClient.Timeout</c>, which covers a call with all retries of its handlers.</summary>
     public const double DefaultSeconds = 100;
 
-    /// <summary>The worst of several calls of a client; the client alone where none is seen.</summary>
+    /// <summary>
+    /// Returns the worst case over the calls of a client, or the limits of the client itself if there are none.
+    /// </summary>
     public static CallBounds WorstOfCalls(ClientFact client, IReadOnlyList<CallSite> calls)
     {
         var handled = client.Resilience;
         if (handled.SparesUnsafe && calls.Count > 0 && calls.All(c => c.IsUnsafe))
         {
-            // One attempt, which ends with its own limit.
+            // Unsafe methods are not retried, so the total timeout is that of one attempt.
             handled = handled with { HasRetry = false, Retries = null, LimitSeconds = handled.TimeoutSeconds };
         }
 
         var own = Limit(client);
-        var sum =
-            own == double.PositiveInfinity ? handled
-            : own is null ? handled with { LimitSeconds = null, TimeoutSeconds = null }
-            : ResilienceCombination.TimeLimit(own).And(handled);
-        var around = calls.Select(c => c.Around).Distinct().ToList();
-        return new(
-            around.Count == 0 ? sum : around.Select(a => a is null ? sum : a.And(sum)).Aggregate(Worse),
-            client.TimeoutSeconds is null && own == DefaultSeconds && sum.LimitSeconds == DefaultSeconds
-        );
+        var combined = own switch
+        {
+            double.PositiveInfinity => handled,
+            null => handled with { LimitSeconds = null, TimeoutSeconds = null },
+            _ => ResilienceCombination.TimeLimit(own).And(handled),
+        };
+        var outerStrategies = calls.Select(c => c.Around).Distinct().ToList();
+        var worstCase = outerStrategies.Count == 0 ? combined : outerStrategies.Select(WrapClient).Aggregate(Worse);
+        return new(worstCase, client.TimeoutSeconds is null && own == DefaultSeconds && combined.LimitSeconds == DefaultSeconds);
+
+        ResilienceFact WrapClient(ResilienceFact? outer) => outer is null ? combined : outer.And(combined);
     }
 
-    /// <summary>
-    /// Seconds of the client's own <c>Timeout</c>; null when the code does not show it. The standard handlers make it infinite, over what the
-    /// registration said before; where they come from the defaults, the client speaks last.
-    /// </summary>
+    /// <summary>Returns the effective <c>Timeout</c> of a client in seconds, or null if it is unknown.</summary>
+    /// <remarks>
+    /// The standard handlers set the timeout to infinite, overriding the client's registration. If they come from the client
+    /// defaults, the client's own timeout takes precedence.
+    /// </remarks>
     private static double? Limit(ClientFact client)
     {
         if (client.Kind == ClientKind.Library || client.Handlers.Any(h => h.Adds.HasRetry is null))
         {
-            return null; // A wrapper, or the library of a vendor, may set the timeout too.
+            return null; // A wrapper or a vendor library may also set the timeout.
         }
 
-        // A channel has no limit; what its calls have is told by their deadlines.
+        // A gRPC channel has no timeout. Its calls are limited by their deadlines.
         if (client.IsGrpc || client.Handlers.Any(LiftsTimeout))
         {
             return double.PositiveInfinity;
         }
 
-        return client.TimeoutSeconds is { } stated ? stated
-            : client.TimeoutsSet.Count > 0 || client.Resilience.HasRetry is null ? null
-            : client.Defaults.Handlers.Any(LiftsTimeout) ? double.PositiveInfinity
-            : DefaultSeconds;
+        if (client.TimeoutSeconds is { } configured)
+        {
+            return configured;
+        }
+
+        if (client.TimeoutsSet.Count > 0 || client.Resilience.HasRetry is null)
+        {
+            return null;
+        }
+
+        return client.Defaults.Handlers.Any(LiftsTimeout) ? double.PositiveInfinity : DefaultSeconds;
     }
 
     private static bool LiftsTimeout(HandlerStep handler) =>

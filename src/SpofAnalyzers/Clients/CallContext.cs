@@ -2,11 +2,11 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Clients;
 
-/// <summary>One way in which a call comes to be made: what surrounds it in its own method, and in those that call that one.</summary>
-/// <param name="Outcome">What happens when the call throws.</param>
-/// <param name="IsPiped">True when something on the way tries again or executes it in a pipeline.</param>
-/// <param name="Attempts">Try statements whose handlers its failure reaches, innermost first.</param>
-/// <param name="Failed">Try statements in whose handlers it is made, innermost first.</param>
+/// <summary>Describes how the failure of a call is handled along one path of callers.</summary>
+/// <param name="Outcome">The result when the call throws.</param>
+/// <param name="IsPiped">True if the call is retried or executed in a resilience pipeline somewhere on the path.</param>
+/// <param name="Attempts">The try statements whose catch clauses the failure reaches, innermost first.</param>
+/// <param name="Failed">The try statements in whose catch clauses the call is made, innermost first.</param>
 internal sealed record CallContext(
     CallOutcome Outcome,
     bool IsPiped,
@@ -14,10 +14,10 @@ internal sealed record CallContext(
     IReadOnlyList<TryUse> Failed
 )
 {
-    /// <summary>The pipelines, policies and loops on the way, outermost first; null when there are none.</summary>
+    /// <summary>The pipelines, policies and retry loops on the path, outermost first; null if there are none.</summary>
     public ResilienceFact? Around { get; init; }
 
-    /// <summary>True when a pipeline on the way limits how long it takes, or may do so.</summary>
+    /// <summary>Whether a pipeline on the path has or may have a timeout.</summary>
     public bool IsLimited { get; init; }
 
     /// <inheritdoc cref="FailedCall.Result"/>
@@ -45,7 +45,7 @@ internal sealed record CallContext(
             [.. tries.Select(t => new TryUse(t.Syntax.SyntaxTree, t.Syntax.SpanStart, receiver, t.Body.HasAwait()))];
     }
 
-    /// <summary>This context where a caller is told of the failure by an answer: what the caller does with it decides.</summary>
+    /// <summary>Updates the outcome for a failure that becomes a return value, based on what the caller does with it.</summary>
     public CallContext ToldTo(IOperation caller, FactContext context, CancellationToken cancellationToken) =>
         Outcome == CallOutcome.Substitutes && Answer is not null
             ? this with
@@ -54,28 +54,32 @@ internal sealed record CallContext(
             }
             : this;
 
-    /// <summary>This context inside that of a caller: a failure that has a substitute here goes no further.</summary>
+    /// <summary>
+    /// Combines this context with that of a caller. A failure that has a fallback here does not reach the caller.
+    /// </summary>
     public CallContext Within(CallContext caller)
     {
-        var isSettled = Outcome == CallOutcome.Substitutes;
+        var hasFallback = Outcome == CallOutcome.Substitutes;
+        var outcome = !hasFallback && caller.Outcome is CallOutcome.Substitutes or CallOutcome.Unknown ? caller.Outcome : Outcome;
+        var resilience = Around;
+        if (!hasFallback && caller.Around is not null)
+        {
+            resilience = Around is null ? caller.Around : caller.Around.And(Around);
+        }
+
         return new CallContext(
-            isSettled || caller.Outcome == CallOutcome.Substitutes ? CallOutcome.Substitutes
-                : caller.Outcome == CallOutcome.Unknown ? CallOutcome.Unknown
-                : Outcome,
+            outcome,
             IsPiped || caller.IsPiped,
-            isSettled ? Attempts : [.. Attempts, .. caller.Attempts],
+            hasFallback ? Attempts : [.. Attempts, .. caller.Attempts],
             [.. Failed, .. caller.Failed]
         )
         {
-            Around =
-                isSettled || caller.Around is null ? Around
-                : Around is null ? caller.Around
-                : caller.Around.And(Around),
+            Around = resilience,
             IsLimited = IsLimited || caller.IsLimited,
         };
     }
 
-    /// <summary>The field, parameter, local or property that is called.</summary>
+    /// <summary>Returns the field, parameter, local or property on which the call is made, or null.</summary>
     private static ISymbol? ReceiverOf(IOperation call) =>
         (call as IInvocationOperation)?.Receiver()?.Core() switch
         {
@@ -87,8 +91,9 @@ internal sealed record CallContext(
         };
 }
 
-/// <param name="Tree">File of a try statement.</param>
-/// <param name="Start">Where it starts.</param>
-/// <param name="Receiver">What is called in its body or handler on the way to the call.</param>
-/// <param name="Awaits">True when its body waits for something.</param>
+/// <summary>Identifies a try statement that contains a call in its body or in a catch clause.</summary>
+/// <param name="Tree">The syntax tree of the try statement.</param>
+/// <param name="Start">The position of the try statement.</param>
+/// <param name="Receiver">The receiver of the call in the try statement that leads to the analyzed call.</param>
+/// <param name="Awaits">True if the body of the try statement contains an <c>await</c>.</param>
 internal sealed record TryUse(SyntaxTree Tree, int Start, ISymbol? Receiver, bool Awaits);

@@ -2,10 +2,8 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Clients;
 
-/// <summary>
-/// What happens when a call fails. A call that fails its own method may still be caught where that method is called, and a call may be
-/// made only where another one has failed. All calls are added first, because each may stand in for any other.
-/// </summary>
+/// <summary>Determines how callers handle the failure of each call, and which calls are fallbacks for other calls.</summary>
+/// <remarks>Add all calls before querying any of them, because each call may be the fallback for any other.</remarks>
 internal sealed class CallSurroundings(FactContext context, CancellationToken cancellationToken)
 {
     private readonly Dictionary<IOperation, IReadOnlyList<CallContext>> _contexts = [];
@@ -27,7 +25,9 @@ internal sealed class CallSurroundings(FactContext context, CancellationToken ca
         }
     }
 
-    /// <summary>The call with what surrounds it. Of the ways in which it is made, one where nothing takes its place decides.</summary>
+    /// <summary>
+    /// Returns the call site with its failure handling filled in. A path without a fallback determines the result.
+    /// </summary>
     public CallSite Around(CallSite site, IOperation call)
     {
         var contexts = _contexts[call];
@@ -36,14 +36,18 @@ internal sealed class CallSurroundings(FactContext context, CancellationToken ca
         var deciding = failing.Count > 0 ? failing : contexts;
         var firsts = deciding.Select(c => FirstsOf(c, site.Location)).ToList();
         var own = deciding.Where((_, i) => firsts[i] is null).ToList();
+        var outcomePath = own.Count > 0 ? own[0] : deciding.FirstOrDefault();
+        var outcome = site.Outcome == CallOutcome.Unknown ? site.Outcome : outcomePath!.Outcome;
+        IReadOnlyList<TryUse> bypassed = site.Failure == Failure.Usual ? [] : [.. PassedBy(call, site.Failure)];
+        var resilience = deciding.All(c => c.Around is null)
+            ? null
+            : deciding.Select(c => c.Around ?? ResilienceFact.Nothing).Aggregate((a, b) => a.Or(b));
         return site with
         {
-            Outcome = site.Outcome == CallOutcome.Unknown ? site.Outcome : (own.Count > 0 ? own : deciding)[0].Outcome,
-            Passes = site.Failure == Failure.Usual ? [] : [.. PassedBy(call, site.Failure)],
+            Outcome = outcome,
+            Passes = bypassed,
             IsPiped = deciding.All(c => c.IsPiped),
-            Around = deciding.All(c => c.Around is null)
-                ? null
-                : deciding.Select(c => c.Around ?? ResilienceFact.Nothing).Aggregate((a, b) => a.Or(b)),
+            Around = resilience,
             IsLimited = site.IsLimited || contexts.All(c => c.IsLimited),
             IsAlternative = own.Count == 0,
             AlternativeOf = own.Count == 0 ? [.. firsts.SelectMany(f => f!).Distinct()] : [],
@@ -60,14 +64,16 @@ internal sealed class CallSurroundings(FactContext context, CancellationToken ca
         ContextsOfCall(call, Failure.Usual)
             .All(path => path is { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false, Failed: [] });
 
-    /// <summary>The calls that must have failed before this one is made; empty when they are not known, null when there are none.</summary>
+    /// <summary>
+    /// Returns the calls that must fail before this one is made: empty if they are unknown, null if there are none.
+    /// </summary>
     private IReadOnlyList<Location>? FirstsOf(CallContext made, Location self)
     {
         foreach (var use in made.Failed)
         {
             if (_tried.TryGetValue((use.Tree, use.Start), out var tried))
             {
-                // Through one interface a call reaches all who implement it, but two fields of it are two of them.
+                // An interface call reaches all implementations, but two fields of that interface are different instances.
                 return
                 [
                     .. tried
@@ -85,7 +91,8 @@ internal sealed class CallSurroundings(FactContext context, CancellationToken ca
     private IReadOnlyList<CallContext> ContextsOfCall(IOperation call, Failure failure) =>
         [.. CallerChain.FindAll(call, context, cancellationToken).Select(path => GetContext(path, failure))];
 
-    /// <summary>Combines the contexts along a path, from the outermost call inward. Code that was not followed may handle the failure.</summary>
+    /// <summary>Combines the contexts along a path, from the outermost call inward.</summary>
+    /// <remarks>If the path is truncated, the outcome is unknown, because a caller that was not analyzed may handle it.</remarks>
     private CallContext GetContext(CallerChain path, Failure failure)
     {
         var outer = path.IsCutShort ? new CallContext(CallOutcome.Unknown, IsPiped: false, [], []) : null;
@@ -103,7 +110,7 @@ internal sealed class CallSurroundings(FactContext context, CancellationToken ca
         return outer!;
     }
 
-    /// <summary>Try statements that have a substitute for the usual failure of the call, and let this one through to its caller.</summary>
+    /// <summary>Returns the try statements that have a fallback for the call's usual failure but do not catch this one.</summary>
     public IEnumerable<TryUse> PassedBy(IOperation call, Failure failure) =>
         ContextsOfCall(call, Failure.Usual)
             .Zip(ContextsOfCall(call, failure), (usual, other) =>

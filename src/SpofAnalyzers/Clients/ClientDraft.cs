@@ -3,7 +3,7 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Clients;
 
-/// <summary>A client while its registrations and calls are collected.</summary>
+/// <summary>Accumulates the registrations and calls of one client, and then builds its <see cref="ClientFact"/>.</summary>
 internal sealed class ClientDraft(string name, ClientKind kind, Location location)
 {
     public string Name { get; } = name;
@@ -14,16 +14,20 @@ internal sealed class ClientDraft(string name, ClientKind kind, Location locatio
 
     public bool IsGrpc { get; set; }
 
-    /// <summary>True when the factory makes it, so that <c>ConfigureHttpClientDefaults</c> applies.</summary>
+    /// <summary>
+    /// Whether <c>IHttpClientFactory</c> creates the client, so that <c>ConfigureHttpClientDefaults</c> applies.
+    /// </summary>
     public bool IsFromFactory { get; set; }
 
     /// <summary>False for a name that is used but registered elsewhere.</summary>
     public bool IsRegistered { get; set; } = true;
 
-    /// <summary>False for a client that is made where it is used, and for one that code may get hold of in ways that are not followed.</summary>
+    /// <summary>
+    /// Whether all uses can be found. False for an ad hoc client, or one that may be resolved in untracked ways.
+    /// </summary>
     public bool IsUseShown { get; set; }
 
-    /// <summary>Typed client and its implementation; for Refit, the interface.</summary>
+    /// <summary>The typed client and its implementation; for Refit, the interface.</summary>
     public List<INamedTypeSymbol> Types { get; } = [];
 
     /// <summary>The simple names of the generated gRPC clients that use this registration or channel.</summary>
@@ -37,10 +41,10 @@ internal sealed class ClientDraft(string name, ClientKind kind, Location locatio
 
     public HedgingRoutes? Routes { get; set; }
 
-    /// <summary>What its registrations put around a request, outermost first.</summary>
+    /// <summary>The message handlers that the client's registrations add, outermost first.</summary>
     public List<HandlerStep> Handlers { get; } = [];
 
-    /// <summary>Assignments to its <c>Timeout</c>.</summary>
+    /// <summary>The assignments to the client's <c>Timeout</c> property.</summary>
     public List<SyntaxNode> TimeoutsSet { get; } = [];
 
     public bool RemovesDefaults { get; set; }
@@ -49,15 +53,20 @@ internal sealed class ClientDraft(string name, ClientKind kind, Location locatio
 
     public bool IsDevelopmentOnly { get; set; }
 
-    /// <summary>The registration, where the location is that of a call which leads to it; null where it is the registration itself.</summary>
+    /// <summary>
+    /// The location of the registration if it is in another project; null if <see cref="Location"/> is the registration.
+    /// </summary>
     public Location? Registration { get; init; }
 
-    /// <summary>True when it belongs to the projects that call the set-up method around it; here it only keeps its calls from being another client.</summary>
+    /// <summary>
+    /// Whether the client is reported by the projects that call its setup method. It is tracked here only so that its calls
+    /// are not attributed to another client.
+    /// </summary>
     public bool IsTakenOver { get; set; }
 
     public bool IsMatchedByName { get; set; }
 
-    /// <summary>A generated gRPC client may be known by its name alone.</summary>
+    /// <summary>The simple names of the client's types. A generated gRPC client may be known only by its name.</summary>
     public IReadOnlyCollection<string> TypeNames =>
         [.. Types.Select(t => t.Name).Concat(IsGrpc ? [Name] : []).Where(n => n.Length > 0).Distinct()];
 
@@ -69,6 +78,7 @@ internal sealed class ClientDraft(string name, ClientKind kind, Location locatio
             around = around.And(ResilienceCombination.Unreadable(Location));
         }
 
+        var appliedDefaults = IsFromFactory ? defaults : ClientDefaults.None;
         return new ClientFact
         {
             Name = Name,
@@ -84,10 +94,7 @@ internal sealed class ClientDraft(string name, ClientKind kind, Location locatio
             Calls = Calls,
             Routes = Routes,
             Handlers = Handlers,
-            Defaults =
-                !IsFromFactory ? ClientDefaults.None
-                : RemovesDefaults ? defaults.WithoutResilience()
-                : defaults,
+            Defaults = IsFromFactory && RemovesDefaults ? defaults.WithoutResilience() : appliedDefaults,
             TimeoutsSet = TimeoutsSet,
             TimeoutSeconds = TimeoutSeconds,
             IsDevelopmentOnly = IsDevelopmentOnly,
@@ -97,7 +104,7 @@ internal sealed class ClientDraft(string name, ClientKind kind, Location locatio
         };
     }
 
-    /// <summary>What is set last holds: configurations of one client run in their order.</summary>
+    /// <summary>Returns the last known address, because the configuration delegates of a client run in order.</summary>
     private AddressFact Address() =>
         Addresses.FindLast(a => a.Source != AddressSource.Unknown)
         ?? Calls.Find(c => c.Address is not null)?.Address

@@ -5,55 +5,59 @@ namespace SpofAnalyzers.Clients;
 
 internal enum ClientKind
 {
-    /// <summary><c>new HttpClient()</c>.</summary>
+    /// <summary>A client that is created where it is used, such as <c>new HttpClient()</c>.</summary>
     AdHoc,
     Named,
     Typed,
     Refit,
 
-    /// <summary>The client of a library that knows by itself where it calls.</summary>
+    /// <summary>A client of a vendor SDK that has a built-in endpoint.</summary>
     Library,
 }
 
-/// <summary>One HTTP client: all registrations and call sites with the same key, merged.</summary>
+/// <summary>Represents one HTTP or gRPC client, merged from all registrations and call sites with the same key.</summary>
 internal sealed record ClientFact
 {
-    /// <summary>Client name, typed-client type, Refit interface, or the type that constructs an ad-hoc client.</summary>
+    /// <summary>The client name, typed client, Refit interface, or the type that constructs an ad hoc client.</summary>
     public required string Name { get; init; }
 
     public required ClientKind Kind { get; init; }
 
     public required AddressFact Address { get; init; }
 
-    /// <summary>True when the registration or construction states the address; else at most its calls do.</summary>
+    /// <summary>
+    /// Whether the registration or construction specifies the address. Otherwise only the calls may specify it.
+    /// </summary>
     public bool IsAddressed { get; init; }
 
     public required ResilienceFact Resilience { get; init; }
 
-    /// <summary>The registration or the construction; the call that leads to a registration in another project.</summary>
+    /// <summary>The location of the registration or construction, or of the call that leads to one in another project.</summary>
     public required Location Location { get; init; }
 
     /// <summary>The registration in another project; null where <see cref="Location"/> is the registration.</summary>
     public Location? Registration { get; init; }
 
-    /// <summary>False for a client that is asked for by its name and registered in another project, if at all.</summary>
+    /// <summary>False for a client that is requested by name but not registered in this project.</summary>
     public bool IsRegistered { get; init; } = true;
 
-    /// <summary>True when it gets what a program gives to all clients of the factory.</summary>
+    /// <summary>Whether the resilience settings of <c>ConfigureHttpClientDefaults</c> apply to this client.</summary>
     public bool TakesDefaults { get; init; }
 
     public IReadOnlyList<CallSite> Calls { get; init; } = [];
 
-    /// <summary>Hosts that take the place of the address; null when the address is all there is.</summary>
+    /// <summary>The hedging routes, whose hosts replace the client's address; null if there are none.</summary>
     public HedgingRoutes? Routes { get; init; }
 
-    /// <summary>What its own registrations put around a request, outermost first; the defaults stand outside of them.</summary>
+    /// <summary>
+    /// The message handlers that the client's registrations add, outermost first. Default handlers run before them.
+    /// </summary>
     public IReadOnlyList<HandlerStep> Handlers { get; init; } = [];
 
-    /// <summary>What every client of the factory gets, as far as this one keeps it.</summary>
+    /// <summary>The settings of <c>ConfigureHttpClientDefaults</c> that this client has not removed.</summary>
     public ClientDefaults Defaults { get; init; } = ClientDefaults.None;
 
-    /// <summary>Assignments to its <c>Timeout</c>.</summary>
+    /// <summary>The assignments to the client's <c>Timeout</c> property.</summary>
     public IReadOnlyList<SyntaxNode> TimeoutsSet { get; init; } = [];
 
     /// <summary>True for a gRPC client or channel.</summary>
@@ -62,27 +66,28 @@ internal sealed record ClientFact
     /// <summary><c>HttpClient.Timeout</c> in seconds when the code sets it to a constant.</summary>
     public double? TimeoutSeconds { get; init; }
 
-    /// <summary>Proven to run in development only (<c>IsDevelopment()</c>, <c>#if DEBUG</c>).</summary>
+    /// <summary>Whether the client is created only in development (<c>IsDevelopment()</c>, <c>#if DEBUG</c>).</summary>
     public bool IsDevelopmentOnly { get; init; }
 
     public ClientUse Use { get; init; } = ClientUse.Used;
 
-    /// <summary>True when a call that introduces it or names its address is not bound to a symbol, but told by its name.</summary>
+    /// <summary>Whether a call that creates the client or sets its address did not bind and was recognized by name.</summary>
     public bool IsMatchedByName { get; init; }
 
-    /// <summary>False for the clients that rules skip: those of vendor libraries, and those matched by name whose setup is unknown.</summary>
+    /// <summary>False for clients that rules skip: vendor SDK clients, and name-matched clients whose setup is unknown.</summary>
     public bool IsJudged => Kind != ClientKind.Library && !(IsMatchedByName && Resilience.IsPresentOrUnknown);
 
-    /// <summary>Simple names of the types by which code asks for a typed client; empty for other clients.</summary>
+    /// <summary>The simple names of the types through which a typed client is injected; empty for other clients.</summary>
     public IReadOnlyCollection<string> TypeNames { get; init; } = [];
 }
 
-/// <param name="Method">Name of the method that calls (<c>GetAsync</c>).</param>
-/// <param name="IsUnsafe">True for POST, PUT, PATCH, DELETE, or a request whose method is not known.</param>
-/// <param name="Outcome">What happens when the call throws.</param>
-/// <param name="IsPiped">True when a resilience pipeline or policy executes the call, or a loop around it tries again.</param>
-/// <param name="Address">Address of the call when it is absolute; null when relative to the client's base.</param>
-/// <param name="Location">The call.</param>
+/// <summary>Represents one call that sends a request through a client.</summary>
+/// <param name="Method">The name of the called method, such as <c>GetAsync</c>.</param>
+/// <param name="IsUnsafe">True for POST, PUT, PATCH, DELETE, or a request whose HTTP method is unknown.</param>
+/// <param name="Outcome">The result when the call throws.</param>
+/// <param name="IsPiped">True if a resilience pipeline or policy executes the call, or an enclosing loop retries it.</param>
+/// <param name="Address">The absolute address of the call; null if it is relative to the client's base address.</param>
+/// <param name="Location">The location of the call.</param>
 internal sealed record CallSite(
     string Method,
     bool IsUnsafe,
@@ -92,28 +97,32 @@ internal sealed record CallSite(
     Location Location
 )
 {
-    /// <summary>True when a pipeline that executes the call limits how long it takes, or may do so.</summary>
+    /// <summary>Whether a pipeline that executes the call has or may have a timeout.</summary>
     public bool IsLimited { get; init; }
 
-    /// <summary>True when the call is made only after another one has failed: a second provider, not a need of its own.</summary>
+    /// <summary>Whether the call is made only after another call has failed, so it is not a dependency of its own.</summary>
     public bool IsAlternative { get; init; }
 
-    /// <summary>The calls whose failure leads to this one; empty when the code does not show them.</summary>
+    /// <summary>The calls for which this call is the fallback; empty if they are unknown.</summary>
     public IReadOnlyList<Location> AlternativeOf { get; init; } = [];
 
-    /// <summary>The class of the call when nothing in the program constructs, registers or names it; null for all others.</summary>
+    /// <summary>
+    /// The name of the containing class if the program never constructs, registers or mentions it; otherwise, null.
+    /// </summary>
     public string? UnusedType { get; init; }
 
-    /// <summary>The pipelines, policies and loops around the call itself; null when there are none.</summary>
+    /// <summary>The pipelines, policies and retry loops that enclose the call; null if there are none.</summary>
     public ResilienceFact? Around { get; init; }
 
-    /// <summary>True when the failure of the call is known to reach the caller of code that may run.</summary>
+    /// <summary>Whether a failure of the call is known to propagate to the caller, and the containing class is in use.</summary>
     public bool Fails => Outcome is CallOutcome.Propagates or CallOutcome.Rethrows && UnusedType is null;
 
-    /// <summary>Background inside the type of a hosted service, start-up in the methods that start it; request anywhere else.</summary>
+    /// <summary>
+    /// The phase of the call: startup in a hosted service's start methods, background in its others, else request.
+    /// </summary>
     public UsePhase Phase { get; init; } = UsePhase.Request;
 
-    /// <summary>Where it goes: what another call names in full says nothing about this one.</summary>
+    /// <summary>Returns the call's own address, else the client's base address. Addresses of other calls are not used.</summary>
     public AddressFact AddressWith(ClientFact client) =>
         Address
         ?? (
@@ -122,9 +131,9 @@ internal sealed record CallSite(
                 : AddressFact.Unknown("neither the call nor its client specifies an address", Location)
         );
 
-    /// <summary>What it throws when the server refuses.</summary>
+    /// <summary>The exception that the call throws when the server rejects the request.</summary>
     public Failure Failure { get; init; } = Failure.Usual;
 
-    /// <summary>Try statements around it that read like a fallback and do not take what it throws.</summary>
+    /// <summary>The enclosing try statements that look like a fallback but do not catch the exception of this call.</summary>
     public IReadOnlyList<TryUse> Passes { get; init; } = [];
 }

@@ -3,7 +3,7 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Clients;
 
 /// <content>
-/// Clients of calls that are not bound to a symbol, matched by name. Their resilience is unknown unless one statement shows all of it.
+/// Recognizes clients by name in calls that do not bind. Their resilience is unknown unless one statement has the whole setup.
 /// </content>
 internal sealed partial class ClientIndex
 {
@@ -33,19 +33,17 @@ internal sealed partial class ClientIndex
                 : null;
         if (named is null && types is [])
         {
-            return method == "AddHttpClient"; // It registers the factory, no client.
+            return method == "AddHttpClient"; // This overload registers only the factory, not a client.
         }
 
         var name = named is null
             ? TreeNames.NameOf(types[0]) ?? types[0].ToString()
             : ClientNames.NameOfClient(named, _context, _cancellationToken);
-        var kind =
-            method.StartsWith("AddRefit", StringComparison.Ordinal) ? ClientKind.Refit
-            : types is [] ? ClientKind.Named
-            : ClientKind.Typed;
+        var kindByTypes = types is [] ? ClientKind.Named : ClientKind.Typed;
+        var kind = method.StartsWith("AddRefit", StringComparison.Ordinal) ? ClientKind.Refit : kindByTypes;
         var draft = OfName(name, kind, new Introduction(operation, _context, null));
         draft.IsMatchedByName = true;
-        draft.IsTakenOver = false; // Callers take over what is bound.
+        draft.IsTakenOver = false; // Calling projects report only registrations that bind.
         draft.IsUseShown = false;
         draft.IsGrpc |= method == "AddGrpcClient";
         if (!IsUnprotected(call))
@@ -73,7 +71,9 @@ internal sealed partial class ClientIndex
         return true;
     }
 
-    /// <summary>Returns true if a statement shows the whole builder chain, and nothing in it can add a retry or a timeout.</summary>
+    /// <summary>
+    /// Returns true if one statement has the whole builder chain, and nothing in it can add a retry or a timeout.
+    /// </summary>
     private static bool IsUnprotected(InvocationExpressionSyntax registration)
     {
         var links = Chain(registration).ToList();
@@ -113,36 +113,48 @@ internal sealed partial class ClientIndex
                 && match.Names(["Refit"], ["Refit"], call),
         };
 
-    private bool ConstructNamed(ExpressionSyntax expression, NameMatch match) =>
-        expression switch
+    private bool ConstructNamed(ExpressionSyntax expression, NameMatch match)
+    {
+        if (expression is BaseObjectCreationExpressionSyntax creation)
         {
-            BaseObjectCreationExpressionSyntax creation
-                when TreeNames.TypeOf(creation) is { } type
-                    && TreeNames.NameOf(type) == "HttpClient"
-                    && match.IsType(type, ["System.Net.Http"])
-                    && match.Operation(creation) is { } operation => CreateNamed(creation, operation, match),
-            InvocationExpressionSyntax call when NameMatch.Receiver(call) is { } type && match.Operation(call) is { } operation =>
-                TreeNames.NameOf(call) switch
-                {
-                    "ForAddress" when IsNamed(type, "GrpcChannel") && match.IsType(type, ["Grpc.Net.Client"]) => ConnectNamed(
-                        new(operation.GetContainingTypeName(), ClientKind.AdHoc, operation.NameLocation()) { IsGrpc = true },
-                        call,
-                        operation,
-                        match
-                    ),
-                    "For"
-                        when IsNamed(type, "RestService")
-                            && TypeArguments(call) is [var contract, ..]
-                            && match.IsType(type, ["Refit"]) => ConnectNamed(
-                        new(TreeNames.NameOf(contract) ?? contract.ToString(), ClientKind.Refit, operation.NameLocation()),
-                        call,
-                        operation,
-                        match
-                    ),
-                    _ => false,
-                },
-            _ => false,
+            return TreeNames.TypeOf(creation) is { } createdType
+                && TreeNames.NameOf(createdType) == "HttpClient"
+                && match.IsType(createdType, ["System.Net.Http"])
+                && match.Operation(creation) is { } creationOperation
+                && CreateNamed(creation, creationOperation, match);
+        }
+
+        if (
+            expression is not InvocationExpressionSyntax call
+            || NameMatch.Receiver(call) is not { } type
+            || match.Operation(call) is not { } operation
+        )
+        {
+            return false;
+        }
+
+        ClientDraft? builder = TreeNames.NameOf(call) switch
+        {
+            "ForAddress" when HasSimpleName(type, "GrpcChannel") && match.IsType(type, ["Grpc.Net.Client"]) => new(
+                operation.GetContainingTypeName(),
+                ClientKind.AdHoc,
+                operation.NameLocation()
+            )
+            {
+                IsGrpc = true,
+            },
+            "For"
+                when HasSimpleName(type, "RestService")
+                    && TypeArguments(call) is [var contract, ..]
+                    && match.IsType(type, ["Refit"]) => new(
+                TreeNames.NameOf(contract) ?? contract.ToString(),
+                ClientKind.Refit,
+                operation.NameLocation()
+            ),
+            _ => null,
         };
+        return builder is not null && ConnectNamed(builder, call, operation, match);
+    }
 
     private bool CreateNamed(BaseObjectCreationExpressionSyntax creation, IOperation operation, NameMatch match)
     {
@@ -169,7 +181,9 @@ internal sealed partial class ClientIndex
         return true;
     }
 
-    /// <summary>Adds a request of a known client that does not bind, typically because an argument is generated or has a missing type.</summary>
+    /// <summary>
+    /// Adds a call of a known client that does not bind, typically because an argument's type is generated or missing.
+    /// </summary>
     private bool CallUnbound(ExpressionSyntax expression, NameMatch match)
     {
         if (
@@ -200,7 +214,9 @@ internal sealed partial class ClientIndex
         return true;
     }
 
-    /// <summary>A request of an unknown client to an address that is written in full; anything else may be a call of anything.</summary>
+    /// <summary>
+    /// Adds an unbound call of an unknown client. It requires an absolute HTTP URL, to rule out unrelated methods.
+    /// </summary>
     private bool CallNamed(ExpressionSyntax expression, NameMatch match)
     {
         if (
@@ -255,7 +271,7 @@ internal sealed partial class ClientIndex
         }
     }
 
-    /// <summary>The registration and the calls on its builder, up to the next registration.</summary>
+    /// <summary>Returns a registration and the calls chained to its builder, up to the next registration.</summary>
     private static IEnumerable<InvocationExpressionSyntax> Chain(InvocationExpressionSyntax registration)
     {
         var link = registration;
@@ -283,7 +299,7 @@ internal sealed partial class ClientIndex
             _ => [],
         };
 
-    private static bool IsNamed(ExpressionSyntax type, string name) =>
+    private static bool HasSimpleName(ExpressionSyntax type, string name) =>
         type switch
         {
             SimpleNameSyntax simple => simple.Identifier.ValueText == name,

@@ -3,7 +3,7 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Clients;
 
-/// <content>What is done with the clients: settings and calls, each joined to the clients that it may be about.</content>
+/// <content>Finds the property assignments and calls of clients, and attributes each to the clients it may refer to.</content>
 internal sealed partial class ClientIndex
 {
     private void Set(ISimpleAssignmentOperation assignment)
@@ -22,7 +22,7 @@ internal sealed partial class ClientIndex
         }
     }
 
-    private void Call(IInvocationOperation call)
+    private void VisitHttpCall(IInvocationOperation call)
     {
         if (!HttpMethods.IsCall(call, _context))
         {
@@ -42,7 +42,9 @@ internal sealed partial class ClientIndex
         }
     }
 
-    /// <summary>The clients that a receiver is; for a parameter of a method, those that its callers pass.</summary>
+    /// <summary>
+    /// Returns the clients that a receiver refers to. For a method parameter, returns those that the callers pass.
+    /// </summary>
     private List<ClientDraft> OfReceiver(IOperation? receiver)
     {
         var drafts = FindClients(receiver).ToList();
@@ -67,7 +69,9 @@ internal sealed partial class ClientIndex
         return drafts;
     }
 
-    /// <summary>A client that the code is handed by whoever made it. What the call names in full is depended on all the same.</summary>
+    /// <summary>
+    /// Returns the placeholder for a client of unknown origin. Its calls to absolute URLs are still dependencies.
+    /// </summary>
     private ClientDraft Handed(IInvocationOperation call)
     {
         var name = call.GetContainingTypeName();
@@ -119,7 +123,7 @@ internal sealed partial class ClientIndex
         return false;
     }
 
-    /// <summary>Calls of the methods of Refit interfaces.</summary>
+    /// <summary>Adds the calls to methods of Refit interfaces.</summary>
     private void CallInterfaces()
     {
         foreach (var draft in _drafts.Where(d => d.Kind == ClientKind.Refit))
@@ -149,7 +153,9 @@ internal sealed partial class ClientIndex
         }
     }
 
-    /// <summary>Adds the calls of generated gRPC clients. Their classes are matched by name, because only a build generates them.</summary>
+    /// <summary>
+    /// Adds the calls of generated gRPC clients. Their classes are matched by name, because a build generates them.
+    /// </summary>
     private void CallGrpcClients()
     {
         foreach (var draft in _drafts.Where(d => d.IsGrpc))
@@ -184,7 +190,7 @@ internal sealed partial class ClientIndex
         call.Expression is MemberAccessExpressionSyntax { Name.Identifier.ValueText: not "WithHost" } access
         && _context.Model(call.SyntaxTree).GetTypeInfo(access.Expression, _cancellationToken).Type?.Name == type;
 
-    /// <summary>Finds out what happens when each call fails, and which calls stand in for which.</summary>
+    /// <summary>Determines how the failure of each call is handled, and which calls are fallbacks for others.</summary>
     private void Surround()
     {
         var surroundings = new CallSurroundings(_context, _cancellationToken);
@@ -200,7 +206,9 @@ internal sealed partial class ClientIndex
         }
     }
 
-    /// <summary>True when the failure stands in the answer and nothing throws it: no handler tells what becomes of it.</summary>
+    /// <summary>
+    /// Returns true if a Refit call returns its error in the response, so catch clauses do not show how it is handled.
+    /// </summary>
     private static bool ReturnsFailure(IInvocationOperation call) =>
         call.Type is INamedTypeSymbol { TypeArguments: [{ Name: "IApiResponse" or "ApiResponse" }] }
         && !call.Root()

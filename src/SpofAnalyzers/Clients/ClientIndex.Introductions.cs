@@ -2,7 +2,7 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Clients;
 
-/// <content>Registrations and constructions: what introduces a client.</content>
+/// <content>Finds the registrations and constructions of clients.</content>
 internal sealed partial class ClientIndex
 {
     private const string FactoryExtensions =
@@ -27,14 +27,11 @@ internal sealed partial class ClientIndex
             var name = call.Arguments.Argument("name");
             if (name is null && first is null)
             {
-                return; // AddHttpClient() alone registers the factory, no client.
+                return; // AddHttpClient() without arguments registers only the factory, not a client.
             }
 
-            var draft = OfName(
-                name is null ? first!.Name : ClientNames.NameOfClient(name, context, _cancellationToken),
-                first is null ? ClientKind.Named : ClientKind.Typed,
-                introduction
-            );
+            var clientName = name is null ? first!.Name : ClientNames.NameOfClient(name, context, _cancellationToken);
+            var draft = OfName(clientName, first is null ? ClientKind.Named : ClientKind.Typed, introduction);
             draft.IsUseShown &=
                 first is not ITypeParameterSymbol
                 && (name is null || ClientNames.Constant(name, context, _cancellationToken) is not null);
@@ -57,7 +54,7 @@ internal sealed partial class ClientIndex
         }
     }
 
-    /// <summary>The draft of a registered name; registrations of the same name are one client.</summary>
+    /// <summary>Returns the builder for a client name. All registrations with the same name configure one client.</summary>
     private ClientDraft OfName(string name, ClientKind kind, Introduction introduction)
     {
         var isTakenOver = _paths.IsTakenOver(introduction.Start.Syntax);
@@ -209,10 +206,12 @@ internal sealed partial class ClientIndex
         draft.Kind = ClientKind.Refit;
     }
 
-    /// <summary>A registration, and the way that leads to it where it stands in a set-up method of another project.</summary>
+    /// <summary>
+    /// A client registration and, if it is in a setup method of another project, the call path that leads to it.
+    /// </summary>
     private sealed record Introduction(IOperation Call, FactContext Context, SetupPath? Path)
     {
-        /// <summary>What brings the registration about in this project.</summary>
+        /// <summary>The call in this project that causes the registration.</summary>
         public IOperation Start => Path?.Call ?? Call;
 
         public bool IsDevelopmentOnly => Path?.IsDevelopmentOnly == true || DevelopmentOnly.Covers(Call);

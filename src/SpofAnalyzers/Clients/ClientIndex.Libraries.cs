@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Clients;
 
-/// <content>What the clients of this compilation have in the projects that it references: registrations that it calls for, and calls.</content>
+/// <content>Finds the registrations and calls of this compilation's clients in referenced projects.</content>
 internal sealed partial class ClientIndex
 {
     private void RegisterThroughCalls()
@@ -18,7 +18,7 @@ internal sealed partial class ClientIndex
         }
     }
 
-    /// <summary>The calls of typed clients whose classes are declared elsewhere, and of clients that are registered there.</summary>
+    /// <summary>Visits the settings and calls in other projects that declare, register or request these clients.</summary>
     private void VisitLibraries()
     {
         var libraries = _drafts
@@ -48,13 +48,13 @@ internal sealed partial class ClientIndex
             {
                 if (_sources.At(invocation, _cancellationToken) is IInvocationOperation operation)
                 {
-                    Call(operation);
+                    VisitHttpCall(operation);
                 }
             }
         }
     }
 
-    /// <summary>True for a file that asks the factory for a client that is registered here.</summary>
+    /// <summary>Returns true if a file calls <c>CreateClient</c> with the name of a client that is registered here.</summary>
     private bool AsksForRegistered(SyntaxTree tree) =>
         _drafts.Exists(d => d is { Kind: ClientKind.Named, IsRegistered: true })
         && Mentions<InvocationExpressionSyntax>(tree, m => m.Constructions)

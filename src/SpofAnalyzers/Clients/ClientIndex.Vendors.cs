@@ -3,7 +3,7 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Clients;
 
-/// <content>Calls through the libraries of vendors, each of which knows where it calls.</content>
+/// <content>Finds calls through vendor SDKs, which have built-in endpoints.</content>
 internal sealed partial class ClientIndex
 {
     private void CallVendors()
@@ -17,7 +17,7 @@ internal sealed partial class ClientIndex
 
             var calls = TreesOf(library)
                 .SelectMany(t => TreeNames.NamesInFile(t, _cancellationToken).AllCalls)
-                .Select(c => Call(library, vendor, c))
+                .Select(c => MatchVendorCall(library, vendor, c))
                 .OfType<IOperation>()
                 .ToArray();
             if (calls.Length == 0 || IsLeftToIntegration(library))
@@ -53,7 +53,9 @@ internal sealed partial class ClientIndex
         }
     }
 
-    /// <summary>True where an integration of Aspire makes all its clients: that connection says where they call.</summary>
+    /// <summary>
+    /// Returns true if an Aspire integration creates all clients of a library, so its connection has the address.
+    /// </summary>
     private bool IsLeftToIntegration(Library library)
     {
         var integrations = _context
@@ -77,8 +79,8 @@ internal sealed partial class ClientIndex
             FileImports.ImportsInCompilation(_context).MayContainBelow(library.Namespaces[0], t, _cancellationToken)
         );
 
-    /// <summary>The call if it is one of the vendor's library; where that is not at hand, if its names say so.</summary>
-    private IOperation? Call(Library library, Vendor vendor, InvocationExpressionSyntax invocation)
+    /// <summary>Returns the operation of a call to a vendor SDK, or null. If the SDK is not available, matches by name.</summary>
+    private IOperation? MatchVendorCall(Library library, Vendor vendor, InvocationExpressionSyntax invocation)
     {
         _cancellationToken.ThrowIfCancellationRequested();
         if (!Vendor.MayCall(TreeNames.NameOf(invocation) ?? ""))
@@ -96,7 +98,7 @@ internal sealed partial class ClientIndex
 
             _bound++;
         }
-        else if (_names is null || !IsNamed(library, vendor, invocation, _names))
+        else if (_names is null || !IsVendorCallByName(library, vendor, invocation, _names))
         {
             return null;
         }
@@ -109,8 +111,8 @@ internal sealed partial class ClientIndex
         return operation;
     }
 
-    /// <summary>True when the call hangs off something of an unknown type that is called like one of the library, in a file that imports it.</summary>
-    private static bool IsNamed(Library library, Vendor vendor, InvocationExpressionSyntax call, NameMatch match)
+    /// <summary>Returns true if a call chain starts at an unresolved type named like a client of an imported library.</summary>
+    private static bool IsVendorCallByName(Library library, Vendor vendor, InvocationExpressionSyntax call, NameMatch match)
     {
         var start = call.Expression;
         while (start is MemberAccessExpressionSyntax { Expression: not ThisExpressionSyntax } or InvocationExpressionSyntax)
@@ -120,17 +122,26 @@ internal sealed partial class ClientIndex
                 : ((InvocationExpressionSyntax)start).Expression;
         }
 
-        var type =
-            start is BaseObjectCreationExpressionSyntax creation && TreeNames.TypeOf(creation) is { } created
-                ? TreeNames.NameOf(created)
-            : match.TypeOf(start) is { Name: not "" } known
-                ? known is IErrorTypeSymbol ? known.Name
-                    : null
-            : (start as IdentifierNameSyntax)?.Identifier.ValueText;
+        var type = GetUnresolvedTypeName(start, match);
         return start != call.Expression && type is not null && vendor.IsCaller(type) && match.Names([], library.Namespaces, call);
     }
 
-    /// <summary>Where the library calls: the one address that the program gives it, else the vendor's own.</summary>
+    private static string? GetUnresolvedTypeName(ExpressionSyntax expression, NameMatch match)
+    {
+        if (expression is BaseObjectCreationExpressionSyntax creation && TreeNames.TypeOf(creation) is { } created)
+        {
+            return TreeNames.NameOf(created);
+        }
+
+        if (match.TypeOf(expression) is { Name: not "" } type)
+        {
+            return type is IErrorTypeSymbol ? type.Name : null;
+        }
+
+        return (expression as IdentifierNameSyntax)?.Identifier.ValueText;
+    }
+
+    /// <summary>Returns the address that the program configures for a vendor SDK, else the vendor's default address.</summary>
     private AddressFact AddressOf(Library library, Vendor vendor, Location location)
     {
         SyntaxTree[] trees =

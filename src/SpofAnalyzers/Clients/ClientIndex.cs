@@ -2,10 +2,8 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Clients;
 
-/// <summary>
-/// Collects the clients of a compilation: registrations and constructions first, then what is assigned to them, then their
-/// calls. Only files that mention a name are bound, and of them only the expressions that carry it.
-/// </summary>
+/// <summary>Collects the HTTP and gRPC clients of a compilation with their settings and calls.</summary>
+/// <remarks>To save time, only the expressions that contain a relevant name are bound.</remarks>
 internal sealed partial class ClientIndex
 {
     private readonly FactContext _context;
@@ -34,13 +32,13 @@ internal sealed partial class ClientIndex
         _names = NameMatch.MatchInContext(context, cancellationToken);
     }
 
-    /// <summary>Names by which this compilation asks the factory for clients; complete after <see cref="Build"/>.</summary>
+    /// <summary>The names that this compilation passes to <c>CreateClient</c>; complete after <see cref="Build"/>.</summary>
     public ClientNamesAsked NamesAsked => new(_namesAsked, _asksByComputedName);
 
-    /// <summary>True for names of methods that register or make a client.</summary>
+    /// <summary>Returns true for the name of a method that registers or creates a client.</summary>
     public static bool Introduces(string method) => HttpMentions.Registers(method) || HttpMentions.Constructs(method);
 
-    /// <param name="withLibraries">True to look for what libraries call by themselves, which no rule judges.</param>
+    /// <param name="withLibraries">True to include the calls of vendor SDKs, which no analyzer rule checks.</param>
     public Extracted<ClientFact> Build(bool withLibraries)
     {
         Visit<InvocationExpressionSyntax, IInvocationOperation>(m => m.Registrations, Register, RegisterNamed);
@@ -49,7 +47,7 @@ internal sealed partial class ClientIndex
         Visit<AssignmentExpressionSyntax, ISimpleAssignmentOperation>(m => m.Settings, Set, (_, _) => false);
         Visit<InvocationExpressionSyntax, IInvocationOperation>(
             m => m.Calls,
-            Call,
+            VisitHttpCall,
             (call, match) => CallUnbound(call, match) || CallNamed(call, match)
         );
         VisitLibraries();
@@ -72,13 +70,14 @@ internal sealed partial class ClientIndex
         return new([.. _drafts.Select(d => d.Finish(defaults, uses.UseOfClient(d)))], _candidates, _bound, _matched);
     }
 
-    /// <summary>What every client of the factory gets.</summary>
+    /// <summary>Reads the settings that <c>ConfigureHttpClientDefaults</c> applies to all clients of the factory.</summary>
     public ClientDefaults ReadDefaults() =>
         ResilienceDefaults.DefaultsInCompilation(_context, _trees, _paths, _cancellationToken);
 
-    /// <param name="positions">Where names stand that are looked at.</param>
-    /// <param name="visit">Reads what is bound there.</param>
-    /// <param name="match">Reads what is not bound there; tells whether its name shows what it is.</param>
+    /// <summary>Visits the candidate expressions of one kind in all files, and counts them.</summary>
+    /// <param name="positions">Selects the positions of the candidate names in a file.</param>
+    /// <param name="visit">Handles a candidate that binds.</param>
+    /// <param name="match">Handles a candidate that does not bind, and returns whether it was recognized by name.</param>
     private void Visit<TSyntax, TOperation>(
         Func<HttpMentions, IReadOnlyList<int>> positions,
         Action<TOperation> visit,
@@ -110,7 +109,7 @@ internal sealed partial class ClientIndex
         }
     }
 
-    /// <summary>The expressions at the positions; null for one that is something else.</summary>
+    /// <summary>Returns the expression at each position, or null for a position without an expression of that kind.</summary>
     private IEnumerable<ExpressionSyntax?> Mentions<TSyntax>(SyntaxTree tree, Func<HttpMentions, IReadOnlyList<int>> positions)
         where TSyntax : ExpressionSyntax
     {

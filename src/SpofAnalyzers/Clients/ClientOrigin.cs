@@ -1,18 +1,18 @@
 namespace SpofAnalyzers.Clients;
 
-/// <summary>Where an <c>HttpClient</c> value comes from.</summary>
+/// <summary>Represents the origin of an <c>HttpClient</c> value.</summary>
 internal abstract record ClientOrigin
 {
-    /// <summary>Created here: <c>new HttpClient()</c>, or the unnamed client of the factory.</summary>
+    /// <summary>A <c>new HttpClient()</c> expression, or a request for the factory's unnamed client.</summary>
     public sealed record Creation(SyntaxTree Tree, int Position) : ClientOrigin;
 
-    /// <summary><c>factory.CreateClient("name")</c>.</summary>
+    /// <summary>A call such as <c>factory.CreateClient("name")</c>.</summary>
     public sealed record Named(string Name) : ClientOrigin;
 
-    /// <summary>Handed to a constructor or method of the type: the client of a typed registration.</summary>
+    /// <summary>A parameter of a constructor or method of the type, as for a typed client.</summary>
     public sealed record Injected(INamedTypeSymbol Type) : ClientOrigin;
 
-    /// <summary>Returns the origins of a value, such as both arms of a conditional; none if it cannot be followed.</summary>
+    /// <summary>Returns the origins of a value, such as both arms of a conditional; none if it cannot be traced.</summary>
     public static IEnumerable<ClientOrigin> FindAll(
         IOperation? value,
         FactContext context,
@@ -63,7 +63,7 @@ internal abstract record ClientOrigin
             : new Creation(create.Syntax.SyntaxTree, create.Syntax.SpanStart);
 }
 
-/// <summary>Calls of the client factory.</summary>
+/// <summary>Recognizes calls to <c>IHttpClientFactory</c>.</summary>
 internal static class FactoryCalls
 {
     private const string Factory = "System.Net.Http.IHttpClientFactory";
@@ -77,14 +77,14 @@ internal static class FactoryCalls
         );
 }
 
-/// <summary>Names of clients.</summary>
+/// <summary>Resolves the name arguments of named HTTP clients.</summary>
 internal static class ClientNames
 {
-    /// <summary>The constant name, through locals, fields and parameters; else the expression as it is written, so that equal expressions meet.</summary>
+    /// <summary>Returns the constant value of a client name, else its source text, so that identical expressions match.</summary>
     public static string NameOfClient(IOperation name, FactContext context, CancellationToken cancellationToken) =>
         Constant(name, context, cancellationToken) ?? name.Core().Syntax.ToString();
 
-    /// <summary>Null when the name is computed.</summary>
+    /// <summary>Traces a client name through locals, fields and parameters to a constant; null if it is computed.</summary>
     public static string? Constant(IOperation name, FactContext context, CancellationToken cancellationToken) =>
         ValueFlow.GetText(name.Core(), context, cancellationToken);
 }

@@ -2,7 +2,7 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Clients;
 
-/// <summary>The clients of a compilation, found by what introduces them and by what stands in their chains.</summary>
+/// <summary>The clients of a compilation, indexed by their registration or construction and by their handlers.</summary>
 internal sealed class ClientSet
 {
     private readonly object _gate = new();
@@ -25,10 +25,10 @@ internal sealed class ClientSet
 
     public IEnumerable<ClientFact> IntroducedAt(Location location) => _byLocation[location];
 
-    /// <summary>Clients in whose own chain the call stands; those of development are left out.</summary>
+    /// <summary>Returns the clients to which a call adds a handler, except development-only clients.</summary>
     public IEnumerable<ClientFact> HandledBy(IOperation call) => _byHandler[call.Syntax];
 
-    /// <summary>What every client gets, also where the compilation has no client itself.</summary>
+    /// <summary>Returns the settings of <c>ConfigureHttpClientDefaults</c>, even if the compilation has no clients.</summary>
     public ClientDefaults Defaults(CancellationToken cancellationToken)
     {
         lock (_gate)

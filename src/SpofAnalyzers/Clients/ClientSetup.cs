@@ -2,14 +2,14 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Clients;
 
-/// <summary>Reads what configuration delegates and builder chains say about one client into its draft.</summary>
+/// <summary>Reads the settings of one client from its configuration delegates and builder chain.</summary>
 internal sealed class ClientSetup(FactContext context, CancellationToken cancellationToken)
 {
     private const string GrpcOptions = "Grpc.Net.ClientFactory.GrpcClientFactoryOptions";
 
     private readonly SourceBodies _sources = SourceBodies.BodiesInCompilation(context);
 
-    /// <summary>Reads the delegates of a registration and every call that its builder goes to.</summary>
+    /// <summary>Reads the delegates of a registration and every call that is made on the builder it returns.</summary>
     public void Read(ClientDraft draft, IInvocationOperation registration)
     {
         ReadDelegates(draft, registration);
@@ -111,7 +111,7 @@ internal sealed class ClientSetup(FactContext context, CancellationToken cancell
         }
     }
 
-    /// <summary>Takes an assignment to an address or timeout of a client; others do not matter.</summary>
+    /// <summary>Records an assignment to the address or timeout of a client. Other assignments are ignored.</summary>
     public void Read(ClientDraft draft, ISimpleAssignmentOperation assignment)
     {
         if (

@@ -2,9 +2,9 @@ using SpofAnalyzers.Connections;
 
 namespace SpofAnalyzers.Clients;
 
-/// <summary>Names by which code asks the factory for clients.</summary>
-/// <param name="Names">Constant names; a computed one as it is written.</param>
-/// <param name="HasComputed">True when some name is computed, so that any client may be meant.</param>
+/// <summary>The client names that code passes to <c>IHttpClientFactory.CreateClient</c>.</summary>
+/// <param name="Names">The constant names, and the source text of the computed ones.</param>
+/// <param name="HasComputed">True if a name is computed, so that any client may be requested.</param>
 internal sealed record ClientNamesAsked(IReadOnlyCollection<string> Names, bool HasComputed)
 {
     public static ClientNamesAsked None { get; } = new([], false);
@@ -12,21 +12,28 @@ internal sealed record ClientNamesAsked(IReadOnlyCollection<string> Names, bool 
     public bool Cover(string name) => HasComputed || Names.Contains(name);
 }
 
-/// <summary>
-/// Tells registered clients that code uses from those that nothing asks for. A typed client counts as used where its type is written
-/// outside its own declaration and its registration: in a constructor, a handler's parameter, a property, a call of the container.
-/// </summary>
+/// <summary>Determines whether a registered client is used.</summary>
+/// <remarks>
+/// A typed client is used if its type is mentioned outside its own declaration and registration, for example in a constructor,
+/// a handler's parameter, a property or a call to the service provider.
+/// </remarks>
 internal sealed class ClientUses(FactContext context, ClientNamesAsked asked, CancellationToken cancellationToken)
 {
-    public ClientUse UseOfClient(ClientDraft draft) =>
-        !draft.IsUseShown
-        || asked.Cover(draft.Name)
-        || TypeMentions.Exist(draft.TypeNames, context.Compilation.SyntaxTrees, cancellationToken)
-            ? ClientUse.Used
-        : IsClosed(draft) ? ClientUse.Nowhere
-        : ClientUse.NotHere;
+    public ClientUse UseOfClient(ClientDraft draft)
+    {
+        if (
+            !draft.IsUseShown
+            || asked.Cover(draft.Name)
+            || TypeMentions.Exist(draft.TypeNames, context.Compilation.SyntaxTrees, cancellationToken)
+        )
+        {
+            return ClientUse.Used;
+        }
 
-    /// <summary>True when only this compilation can name what it registers: its types are declared here, and no other assembly sees them.</summary>
+        return IsClosed(draft) ? ClientUse.Nowhere : ClientUse.NotHere;
+    }
+
+    /// <summary>Returns true if the client's types are declared in this compilation and no other assembly can use them.</summary>
     private bool IsClosed(ClientDraft draft) =>
         draft.Types.Count > 0
         && draft.Types.TrueForAll(t =>

@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.Clients;
 
-/// <summary>Endpoints that Microsoft.Extensions.ServiceDiscovery reads from configuration: <c>Services:{name}:{scheme or endpoint}[:{index}]</c>.</summary>
+/// <summary>
+/// Recognizes the configuration keys of Microsoft.Extensions.ServiceDiscovery: <c>Services:{name}:{scheme or
+/// endpoint}[:{index}]</c>.
+/// </summary>
 internal static class DiscoveredServices
 {
     public static readonly string[] Assemblies =
@@ -12,7 +15,9 @@ internal static class DiscoveredServices
     public static bool IsEndpoint(string key, FactContext context) =>
         ListOf(key) is not null && Assemblies.Any(context.ReferencedAssemblies.Contains);
 
-    /// <summary>The list that an endpoint stands in (<c>Services:catalog:https</c>); null for other keys.</summary>
+    /// <summary>
+    /// Returns the key of the list that contains an endpoint (<c>Services:catalog:https</c>); null for other keys.
+    /// </summary>
     public static string? ListOf(string key)
     {
         var parts = key.Split(':');
@@ -22,7 +27,9 @@ internal static class DiscoveredServices
         return isEndpoint ? string.Join(":", parts, 0, 3) : null;
     }
 
-    /// <summary>True when the compilation turns discovery on for all its clients, itself or by a set-up method of another project.</summary>
+    /// <summary>
+    /// Returns true if service discovery is enabled for all clients, directly or through <c>AddServiceDefaults</c>.
+    /// </summary>
     public static bool IsDefault(FactContext context, CancellationToken cancellationToken) =>
         NamesInCode.NamesInCompilation(context).Mentions("AddServiceDiscovery", cancellationToken)
         || NamesInCode.NamesInCompilation(context).Mentions("AddServiceDefaults", cancellationToken);

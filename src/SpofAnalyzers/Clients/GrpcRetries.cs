@@ -5,19 +5,19 @@ namespace SpofAnalyzers.Clients;
 /// <summary>Reads the retry and hedging policies in the service configuration of a gRPC channel.</summary>
 internal static class GrpcRetries
 {
-    /// <summary><c>GrpcChannelOptions.MaxRetryAttempts</c> where nobody sets it: no policy may try more often.</summary>
+    /// <summary>The default of <c>GrpcChannelOptions.MaxRetryAttempts</c>, which caps the attempts of every policy.</summary>
     private const int MostAttempts = 5;
 
     /// <param name="options">The options of the channel, or the delegate that sets them.</param>
-    /// <param name="context">The compilation.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <param name="context">The analysis context.</param>
+    /// <param name="cancellationToken">Cancels the search.</param>
     public static ResilienceFact Read(IOperation options, FactContext context, CancellationToken cancellationToken)
     {
         var sources = SourceBodies.BodiesInCompilation(context);
         var body = sources.OfDelegate(options, cancellationToken)
             ?? (options.Core() is ILocalReferenceOperation local ? sources.Initializer(local.Local, cancellationToken) : null)
             ?? options;
-        // A client of its own brings its own timeout and handlers.
+        // A custom HttpClient has its own timeout and handlers.
         var sum = body.AssignmentsTo("HttpClient").FirstOrDefault() is { } client
             ? ResilienceCombination.Unreadable(client.Syntax.GetLocation())
             : ResilienceFact.Nothing;
@@ -32,6 +32,7 @@ internal static class GrpcRetries
     private static ResilienceFact OfPolicy(IObjectCreationOperation policy)
     {
         var attempts = policy.AssignmentsTo("MaxAttempts").FirstOrDefault()?.Value.ConstantNumber();
+        int? retries = attempts is { } maxAttempts ? Math.Min(maxAttempts, MostAttempts) - 1 : null;
         var fact =
             policy.Type!.Name == "HedgingPolicy"
                 ? ResilienceCombination.Present with
@@ -41,7 +42,7 @@ internal static class GrpcRetries
                 : ResilienceCombination.Present with
                 {
                     HasRetry = true,
-                    Retries = attempts is { } stated ? Math.Min(stated, MostAttempts) - 1 : null,
+                    Retries = retries,
                 };
         return fact.At(policy.Syntax.GetLocation());
     }

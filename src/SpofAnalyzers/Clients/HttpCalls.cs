@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Clients;
 
-/// <summary>Turns an operation that sends a request into a call site.</summary>
+/// <summary>Creates call sites for operations that send HTTP requests.</summary>
 internal static class HttpCalls
 {
-    /// <summary>The call by itself; what surrounds it is known when all calls are.</summary>
+    /// <summary>Creates the call site. Its failure handling is filled in after all calls have been collected.</summary>
     public static CallSite Read(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         new(
             call.TargetMethod.Name,

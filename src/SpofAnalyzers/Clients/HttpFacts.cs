@@ -1,12 +1,12 @@
 namespace SpofAnalyzers.Clients;
 
-/// <summary>The HTTP and gRPC clients of a compilation.</summary>
+/// <summary>Finds and caches the HTTP and gRPC clients of a compilation.</summary>
 internal static class HttpFacts
 {
-    /// <param name="context">The compilation and what is known about it.</param>
-    /// <param name="trees">Files to look at; generated ones are left out by the caller.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
-    /// <returns>The clients, and the names by which the code asks for clients. Rules that ask later are given the same ones.</returns>
+    /// <param name="context">The analysis context.</param>
+    /// <param name="trees">The files to search. The caller excludes generated files.</param>
+    /// <param name="cancellationToken">Cancels the search.</param>
+    /// <returns>The clients and the requested client names. The clients are also cached for rules that run later.</returns>
     public static (Extracted<ClientFact> Clients, ClientNamesAsked NamesAsked) Extract(
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,
@@ -24,10 +24,10 @@ internal static class HttpFacts
         return (clients, index.NamesAsked);
     }
 
-    /// <summary>
-    /// The clients that an operation introduces: what a rule asks from an action on one registration or construction. All
-    /// written files are searched once per context, because a call or a default may stand in any of them.
-    /// </summary>
+    /// <summary>Returns the clients that a registration or construction creates.</summary>
+    /// <remarks>
+    /// All non-generated files are searched once per context, because any of them may have a call or a default.
+    /// </remarks>
     public static IEnumerable<ClientFact> IntroducedBy(
         IOperation operation,
         FactContext context,
@@ -44,7 +44,7 @@ internal static class HttpFacts
         return location is null ? [] : OfCompilation(context, cancellationToken).IntroducedAt(location);
     }
 
-    /// <summary>The clients of all written files, searched once per context.</summary>
+    /// <summary>Returns the clients in all non-generated files. The result is cached per context.</summary>
     public static ClientSet OfCompilation(FactContext context, CancellationToken cancellationToken)
     {
         var slot = context.GetOrCreate(_ => new Slot());
@@ -67,7 +67,9 @@ internal static class HttpFacts
     private static ClientSet SetOf(Extracted<ClientFact> clients, FactContext context, IReadOnlyList<SyntaxTree> trees) =>
         new([.. clients.Facts.Where(c => c.IsJudged)], token => new ClientIndex(context, trees, token).ReadDefaults());
 
-    /// <summary>Filled under its lock, so that a cancelled search leaves it empty and the next one starts again.</summary>
+    /// <summary>
+    /// Holds the cached clients. It is set under its lock, so a canceled search leaves it empty for the next one.
+    /// </summary>
     private sealed class Slot
     {
         public ClientSet? Clients { get; set; }

@@ -1,12 +1,12 @@
 namespace SpofAnalyzers.Clients;
 
-/// <summary>The destinations of one YARP cluster that a configuration file gives.</summary>
-/// <param name="Name">Id of the cluster.</param>
-/// <param name="Key">Key of the cluster (<c>ReverseProxy:Clusters:orders</c>).</param>
-/// <param name="Destinations">Addresses in this file, with the file's place.</param>
+/// <summary>The destinations that one configuration file defines for a YARP cluster.</summary>
+/// <param name="Name">The ID of the cluster.</param>
+/// <param name="Key">The configuration key of the cluster, such as <c>ReverseProxy:Clusters:orders</c>.</param>
+/// <param name="Destinations">The destination addresses and their locations in the file.</param>
 internal sealed record ProxyCluster(string Name, string Key, IReadOnlyList<ConfigurationValue> Destinations);
 
-/// <summary>Reads YARP clusters, whatever the section is called: <c>{section}:Clusters:{cluster}:Destinations:{destination}:Address</c>.</summary>
+/// <summary>Reads YARP clusters from any section: <c>{section}:Clusters:{cluster}:Destinations:{name}:Address</c>.</summary>
 internal static class ProxyClusters
 {
     public static bool IsDestination(string key) => ClusterOf(key) is not null;

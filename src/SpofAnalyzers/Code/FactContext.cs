@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace SpofAnalyzers.Code;
 
 /// <summary>
-/// What every fact source may ask about a compilation, resolved once: known types by metadata name, configuration values,
-/// the owner's domains and the options. Safe for concurrent use.
+/// Provides cached information about a compilation to fact extractors: known types, semantic models, configuration values and
+/// options. This type is thread-safe.
 /// </summary>
 internal sealed class FactContext
 {
@@ -16,10 +16,10 @@ internal sealed class FactContext
     private readonly FactContext _whole;
     private readonly Lazy<HashSet<string>> _referencedAssemblies;
 
-    /// <param name="compilation">The compilation that facts are asked of.</param>
-    /// <param name="configuration">What its configuration files say.</param>
-    /// <param name="options">Settings of the user.</param>
-    /// <param name="users">Compilations that run a library; see <see cref="ProgramSources"/>.</param>
+    /// <param name="compilation">The compilation to analyze.</param>
+    /// <param name="configuration">The values of the project's configuration files.</param>
+    /// <param name="options">The user's analyzer settings.</param>
+    /// <param name="users">For a library, the compilations that may run in its process; see <see cref="ProgramSources"/>.</param>
     public FactContext(
         Compilation compilation,
         ConfigurationView configuration,
@@ -56,24 +56,26 @@ internal sealed class FactContext
 
     public Compilation Compilation { get; }
 
-    /// <summary>The source that can be followed from the compilation.</summary>
+    /// <summary>The related compilations whose source code can be analyzed together with this one.</summary>
     public ProgramSources Sources { get; }
 
-    /// <summary>What the parameters stand for on the way that is looked at; none unless it leads through known calls.</summary>
+    /// <summary>The arguments bound to parameters on the analyzed call path; empty if no call path is being followed.</summary>
     public CallArguments Arguments { get; } = CallArguments.None;
 
-    /// <summary>Values of <c>appsettings*.json</c> and <c>*.settings*.json</c>; empty when none were given.</summary>
+    /// <summary>
+    /// The values of <c>appsettings*.json</c> and <c>*.settings*.json</c>; empty if no such files were provided.
+    /// </summary>
     public ConfigurationView Configuration { get; }
 
     public FactOptions Options { get; }
 
     /// <summary>
-    /// Ids of the packages that the compilation references, whether they are at hand or not; null when what is not bound must not be told by
-    /// its name, as in the compiler.
+    /// The IDs of the referenced packages, including those that are not available. Null disables matching unbound calls by name,
+    /// as when the analyzers run in the compiler.
     /// </summary>
     public IReadOnlyCollection<string>? PackagesReferenced { get; init; }
 
-    /// <summary>Packages that are not at hand, so that the compilation has another version in their place, with the major version that the project asks for.</summary>
+    /// <summary>The major versions that the project requests for packages that were substituted by another version.</summary>
     public IReadOnlyList<(string Id, int Major)> MajorsAskedFor { get; init; } = [];
 
     /// <summary>The files of the compilation that are not generated. If null, the file name decides.</summary>
@@ -85,7 +87,10 @@ internal sealed class FactContext
             ? written.Contains(tree)
             : !Array.Exists(GeneratedSuffixes, suffix => tree.FilePath.EndsWith(suffix, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>The major version of a library that the program runs with: that of its package, or of one of its family (<c>Npgsql.DependencyInjection</c>).</summary>
+    /// <summary>Returns the major version of a library at run time.</summary>
+    /// <remarks>
+    /// A requested version of its package or a related one (<c>Npgsql.DependencyInjection</c>) takes precedence.
+    /// </remarks>
     public int MajorOf(IAssemblySymbol library) =>
         MajorsAskedFor
             .Where(p => (p.Id + ".").StartsWith(library.Name + ".", StringComparison.OrdinalIgnoreCase))
@@ -93,19 +98,19 @@ internal sealed class FactContext
             .DefaultIfEmpty(library.Identity.Version.Major)
             .Max();
 
-    /// <summary>Simple names of the assemblies that the project references.</summary>
+    /// <summary>The simple names of the assemblies that the project references.</summary>
     public HashSet<string> ReferencedAssemblies => _referencedAssemblies.Value;
 
-    /// <summary>The type with that metadata name, or null when the compilation does not know it (or knows it twice).</summary>
+    /// <summary>Returns the type with a metadata name, or null if it is missing or ambiguous.</summary>
     public INamedTypeSymbol? Type(string metadataName) =>
         _types.TryGetValue(metadataName, out var known)
             ? known
             : _types.GetOrAdd(metadataName, Compilation.GetTypeByMetadataName(metadataName));
 
-    /// <summary>
-    /// True when the symbol's original definition is the type with that metadata name. Names first: to look a type up asks every referenced
-    /// assembly, in each compilation anew.
-    /// </summary>
+    /// <summary>Returns true if the original definition of a type has the specified metadata name.</summary>
+    /// <remarks>
+    /// The names are compared first, because a type lookup searches every referenced assembly in each compilation.
+    /// </remarks>
     public bool Is(ITypeSymbol? type, string metadataName) =>
         type is not null
         && metadataName.EndsWith(type.MetadataName, StringComparison.Ordinal)
@@ -114,24 +119,23 @@ internal sealed class FactContext
             || IsElsewhere(type, metadataName)
         );
 
-    /// <summary>One value per compilation, such as an index over all files; made on first use. What is cancelled while it is made leaves nothing behind.</summary>
+    /// <summary>Returns the cached instance of a type for this compilation, and creates it on first use.</summary>
+    /// <remarks>Nothing is cached if the creation is canceled.</remarks>
     public T GetOrCreate<T>(Func<FactContext, T> create)
         where T : class =>
         (T)(_caches.TryGetValue(typeof(T), out var known) ? known : _caches.GetOrAdd(typeof(T), create(_whole)));
 
-    /// <summary>The model of a file, for values that are followed out of the file that is being looked at.</summary>
+    /// <summary>Returns the cached semantic model of a file in this compilation or a related one.</summary>
     public SemanticModel Model(SyntaxTree tree) =>
         _models.TryGetValue(tree, out var known) ? known : _models.GetOrAdd(tree, Sources.Model(tree));
 
-    /// <summary>This context on the way through some calls.</summary>
+    /// <summary>Returns a context that shares these caches and binds parameters to the arguments of a call path.</summary>
     public FactContext Through(CallArguments arguments) => new(this, arguments);
 
-    /// <summary>
-    /// True for a type of that name as another project sees it, which may compile against another version of the library. Compares names only.
-    /// </summary>
+    /// <summary>Compares a type by name only, because another project may reference a different version of its library.</summary>
     internal bool IsElsewhere(ITypeSymbol type, string metadataName) =>
         Sources.Others.Count > 0 && type is not INamedTypeSymbol { Arity: > 0 } && type.IsCalled(metadataName);
 
-    /// <summary>Files whose model was asked for: the cost of a search, watched by tests.</summary>
+    /// <summary>The number of files whose semantic model was requested. Tests use it to check the cost of a search.</summary>
     public int BoundFiles => _models.Count;
 }

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>What kind of program the compilation is.</summary>
+/// <summary>Specifies the kind of program that a compilation produces.</summary>
 internal enum ApplicationKind
 {
     Server,
@@ -9,10 +9,12 @@ internal enum ApplicationKind
     Tool,
 }
 
-/// <summary>Settings of the user that facts and rules depend on; read from <c>.editorconfig</c>, in the tool from <c>spof.yml</c> too.</summary>
+/// <summary>
+/// The user's settings for fact extraction and rules, from <c>.editorconfig</c> and the tool's <c>spof.yml</c>.
+/// </summary>
 internal sealed record FactOptions
 {
-    /// <summary>Environments of developers and of tests.</summary>
+    /// <summary>The names of development and test environments.</summary>
     internal static readonly string[] DevelopmentEnvironments =
     [
         "Development",
@@ -36,41 +38,45 @@ internal sealed record FactOptions
 
     public ApplicationKind ApplicationKind { get; init; } = ApplicationKind.Server;
 
-    /// <summary>True for a library that is judged as a part of a server whose own set-up is out of sight.</summary>
+    /// <summary>
+    /// Whether the project is a library that is analyzed as part of a server whose startup code is not available.
+    /// </summary>
     public bool IsLayer { get; init; }
 
-    /// <summary>Method names that add resilience besides the built-in ones (<c>spof.resilience_methods</c>).</summary>
+    /// <summary>The names of additional methods that add resilience (<c>spof.resilience_methods</c>).</summary>
     public IReadOnlyCollection<string> ResilienceMethods { get; init; } = [];
 
-    /// <summary>Methods that map health endpoints in production although their code is out of sight (<c>spof.health_methods</c>).</summary>
+    /// <summary>The names of methods without available source that map health endpoints (<c>spof.health_methods</c>).</summary>
     public IReadOnlyCollection<string> HealthMethods { get; init; } = [];
 
     /// <summary>
-    /// Hosts that are never reported (<c>spof.allowed_hosts</c>); by default the addresses that every machine of a cloud platform has, which
-    /// are part of the platform.
+    /// The hosts that are never reported (<c>spof.allowed_hosts</c>). The defaults are platform addresses that every cloud
+    /// virtual machine can reach.
     /// </summary>
     public IReadOnlyCollection<string> AllowedHosts { get; init; } = ["168.63.129.16", "169.254.169.254"];
 
-    /// <summary>Connection names that are never judged (<c>spof.connection_names_ignored</c>).</summary>
+    /// <summary>The connection names that are never analyzed (<c>spof.connection_names_ignored</c>).</summary>
     public IReadOnlyCollection<string> ConnectionNamesIgnored { get; init; } = [];
 
-    /// <summary>Environments whose overlays are no evidence (<c>spof.ignored_environments</c>).</summary>
+    /// <summary>The environments whose configuration files are ignored (<c>spof.ignored_environments</c>).</summary>
     public IReadOnlyCollection<string> IgnoredEnvironments { get; init; } = DevelopmentEnvironments;
 
-    /// <summary>Lowest tier that SPOF4001 reports (<c>SPOF4001.min_tier</c>).</summary>
+    /// <summary>The lowest tier of in-memory state that SPOF4001 reports (<c>SPOF4001.min_tier</c>).</summary>
     public StateTier StateMinTier { get; init; } = StateTier.B;
 
-    /// <summary>Types that SPOF4001 never reports, and types that are critical whatever their shape.</summary>
+    /// <summary>The types that SPOF4001 never reports.</summary>
     public IReadOnlyCollection<string> StateTypesIgnored { get; init; } = [];
 
+    /// <summary>The types that SPOF4001 always treats as critical state.</summary>
     public IReadOnlyCollection<string> StateTypesCritical { get; init; } = [];
 }
 
+/// <summary>Specifies how strong the evidence is that in-memory state must not be lost.</summary>
 internal enum StateTier
 {
-    /// <summary>Critical by shape: a queue of domain items, a keyed map with insertion and removal, a counter per key.</summary>
+    /// <summary>Strong evidence: a queue of domain items, a keyed map with insertion and removal, or a counter per key.</summary>
     A,
 
-    /// <summary>Passes the definition without the stronger evidence.</summary>
+    /// <summary>Mutable in-memory state without the stronger evidence of tier A.</summary>
     B,
 }

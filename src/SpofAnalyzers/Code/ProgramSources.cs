@@ -4,9 +4,10 @@ using System.Runtime.CompilerServices;
 namespace SpofAnalyzers.Code;
 
 /// <summary>
-/// The source that runs together with one compilation: its own, that of the projects it references, and, where the caller knows them, that
-/// of the projects that reference it. A file is bound only when a fact leads to it, and once for all who ask.
+/// Provides the compilations that run together with the analyzed one: the projects that it references and, if known, the projects
+/// that reference it.
 /// </summary>
+/// <remarks>Semantic models of other projects are created on demand and shared.</remarks>
 internal sealed class ProgramSources
 {
     private static readonly ConditionalWeakTable<Compilation, ConcurrentDictionary<SyntaxTree, SemanticModel>> Models = new();
@@ -17,8 +18,10 @@ internal sealed class ProgramSources
     private readonly Lazy<Compilation[]> _others;
     private readonly Lazy<Compilation[]> _users;
 
-    /// <param name="own">The compilation that facts are asked of.</param>
-    /// <param name="users">All compilations with source that may run in one process with a library; empty for a program, or when they are not known.</param>
+    /// <param name="own">The analyzed compilation.</param>
+    /// <param name="users">
+    /// All source compilations that may run in one process with a library; empty for an executable, or if they are unknown.
+    /// </param>
     public ProgramSources(Compilation own, IReadOnlyCollection<Compilation> users)
     {
         _own = own;
@@ -26,20 +29,20 @@ internal sealed class ProgramSources
         _users = new(() => [.. users.Where(c => c != own && ReferencedBy(c).Contains(own))]);
     }
 
-    /// <summary>Every compilation but the own one.</summary>
+    /// <summary>All related compilations except the analyzed one.</summary>
     public IReadOnlyList<Compilation> Others => _others.Value;
 
-    /// <summary>The compilations that the own one references.</summary>
+    /// <summary>The compilations that the analyzed one references.</summary>
     public IReadOnlyCollection<Compilation> Referenced => ReferencedBy(_own);
 
-    /// <summary>Known compilations that reference the own one.</summary>
+    /// <summary>The known compilations that reference the analyzed one.</summary>
     public IReadOnlyList<Compilation> Users => _users.Value;
 
-    /// <summary>True when nothing outside of these compilations calls what the own one declares.</summary>
+    /// <summary>Whether these compilations contain all callers of the members that the analyzed one declares.</summary>
     public bool IsClosed =>
         Users.Count > 0 || _own.Options.OutputKind is OutputKind.ConsoleApplication or OutputKind.WindowsApplication;
 
-    /// <summary>The compilation of a file; null for one of none of them.</summary>
+    /// <summary>Returns the compilation that contains a file, or null if there is none.</summary>
     public Compilation? OwnerOf(SyntaxTree tree)
     {
         if (_own.ContainsSyntaxTree(tree))
@@ -58,7 +61,9 @@ internal sealed class ProgramSources
         return null;
     }
 
-    /// <summary>Compilations that can name a symbol: the one that declares it and those that reference that, the own one first.</summary>
+    /// <summary>
+    /// Returns the compilation that declares a symbol and those that reference it, with the analyzed one first.
+    /// </summary>
     public IEnumerable<Compilation> ThatMayName(ISymbol symbol)
     {
         if (symbol.DeclaringSyntaxReferences.IsEmpty || OwnerOf(symbol.DeclaringSyntaxReferences[0].SyntaxTree) is not { } owner)
@@ -81,7 +86,7 @@ internal sealed class ProgramSources
         }
     }
 
-    /// <summary>The model of a known file; one of another project is shared with all who follow it there.</summary>
+    /// <summary>Returns the semantic model of a file. Models of other projects are cached and shared between analyses.</summary>
     public SemanticModel Model(SyntaxTree tree)
     {
         if (OwnerOf(tree) is not { } owner || owner == _own)

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Recognises projects that show how something is done and run nowhere.</summary>
+/// <summary>Recognizes sample and demo projects, which are not deployed.</summary>
 internal static class SampleProjects
 {
     private static readonly string[] Words =
@@ -16,7 +16,7 @@ internal static class SampleProjects
         "Tutorial",
     ];
 
-    /// <summary>True when a part of the assembly's name says so (<c>Shop.Sample</c>, <c>EventDemo</c>).</summary>
+    /// <summary>Returns true if the assembly name marks a sample, such as <c>Shop.Sample</c> or <c>EventDemo</c>.</summary>
     public static bool Is(Compilation compilation) =>
         (compilation.AssemblyName ?? "")
             .Split('.', '-', '_')

@@ -1,9 +1,7 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>
-/// Compares symbols of several compilations. One that references another sees its symbols as they are, or, where the two compile against
-/// different assemblies, wrapped; both views are the same symbol when they are declared at the same place.
-/// </summary>
+/// <summary>Compares symbols across compilations. Two symbols are equal if they have the same declaration.</summary>
+/// <remarks>Roslyn wraps the symbols of a referenced project if the two projects compile against different assemblies.</remarks>
 internal sealed class SymbolsAcross : IEqualityComparer<ISymbol?>
 {
     private SymbolsAcross() { }
@@ -25,7 +23,10 @@ internal sealed class SymbolsAcross : IEqualityComparer<ISymbol?>
             ? 0
             : (StringComparer.Ordinal.GetHashCode(obj.Name) * 31) + StringComparer.Ordinal.GetHashCode(GetOwnerName(obj));
 
-    /// <summary>An extension member of C# 14 has two symbols: one in its block, which has no name, and a static one in the class.</summary>
+    /// <summary>Returns the name of the containing type, skipping the unnamed type of a C# 14 extension block.</summary>
+    /// <remarks>
+    /// An extension member has two symbols, one in its block and a static one in the class. Both must hash alike.
+    /// </remarks>
     private static string GetOwnerName(ISymbol symbol) =>
         (symbol.ContainingType is { Name: "" } block ? block.ContainingType : symbol.ContainingType)?.Name ?? "";
 

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>When code runs or a dependency is used.</summary>
+/// <summary>Specifies when code runs or a dependency is used.</summary>
 [Flags]
 internal enum UsePhase
 {

@@ -1,38 +1,48 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Hosts of the services of Amazon, which a client is not told: it puts them together from the service and the region.</summary>
+/// <summary>Derives the host of an AWS service from its name and region, as the AWS SDK does.</summary>
 internal static class AmazonServices
 {
-    /// <summary>What a client without a region in the code is known by: the service is the same, wherever it runs.</summary>
+    /// <summary>The reason that is reported for a client whose service is known but whose region is not.</summary>
     private const string RegionUnknown = "the region is set outside the code";
 
-    /// <summary>The host in a region that is written as a constant (<c>eu-west-1</c>, <c>EUWest1</c>); null for one that says no more.</summary>
-    public static string? Host(Server server, string region) =>
-        server.AmazonName is { } service && RegionName(region) is { } name
-            ? $"{service}.{name}.amazonaws.com{(name.StartsWith("cn-", StringComparison.Ordinal) ? ".cn" : "")}"
-            : null;
-
     /// <summary>
-    /// The service in a region that is not known. The address that the SDK reads from its environment, or from the section <c>AWS</c> of the
-    /// configuration where the container makes the client, wins over it.
+    /// Returns the host of a service in a region such as <c>eu-west-1</c> or <c>EUWest1</c>; null if either is unknown.
     /// </summary>
+    public static string? Host(Server server, string region)
+    {
+        if (server.AmazonName is not { } service || RegionName(region) is not { } name)
+        {
+            return null;
+        }
+
+        return $"{service}.{name}.amazonaws.com{(name.StartsWith("cn-", StringComparison.Ordinal) ? ".cn" : "")}";
+    }
+
+    /// <summary>Creates the address of a service whose region is unknown.</summary>
+    /// <remarks>
+    /// It is overridden by <c>AWS_ENDPOINT_URL</c> or, for a client from dependency injection, by <c>AWS:ServiceURL</c>.
+    /// </remarks>
     public static AddressFact Somewhere(ClientApi api, Location location)
     {
-        var isOfContainer = api.TypeArgument is not null;
+        var isFromDependencyInjection = api.TypeArgument is not null;
+        var (source, key) = isFromDependencyInjection
+            ? (AddressSource.ConfigurationKey, "AWS:ServiceURL")
+            : (AddressSource.EnvironmentVariable, "AWS_ENDPOINT_URL");
         return new()
         {
-            Source = isOfContainer ? AddressSource.ConfigurationKey : AddressSource.EnvironmentVariable,
-            Key = isOfContainer ? "AWS:ServiceURL" : "AWS_ENDPOINT_URL",
+            Source = source,
+            Key = key,
             Text = api.Server.AmazonName + ".amazonaws.com",
             UnknownReason = RegionUnknown,
             Location = location,
         };
     }
 
-    /// <summary>The address of a client whose package is missing, from the region or the address written in its creation or registration.</summary>
-    /// <param name="made">The creation or call.</param>
-    /// <param name="api">What it makes.</param>
-    /// <param name="resolve">Follows a written address.</param>
+    /// <summary>Resolves the address of a client whose package is missing, from the region or URL in its syntax.</summary>
+    /// <param name="made">The creation or registration of the client.</param>
+    /// <param name="api">The model of the client's API.</param>
+    /// <param name="resolve">Resolves an address expression.</param>
     public static AddressFact Written(ExpressionSyntax made, ClientApi api, Func<ExpressionSyntax, AddressFact> resolve)
     {
         if (NamedSettings.Assigned((SyntaxNode)made, "ServiceURL") is { } address)
@@ -62,11 +72,13 @@ internal static class AmazonServices
         return isHidden ? MadeElsewhere(made.GetLocation()) : Somewhere(api, made.GetLocation());
     }
 
-    /// <summary>What is known where settings are passed that the code does not show: they may name another host than Amazon's.</summary>
+    /// <summary>Creates the unknown address of a client whose options are created elsewhere and may specify any host.</summary>
     public static AddressFact MadeElsewhere(Location location) =>
         AddressFact.Unknown("the client options are created elsewhere", location);
 
-    /// <summary>True for types and variables of settings, which may name a host; credentials do not.</summary>
+    /// <summary>
+    /// Returns true for the name of an options type or variable. Unlike credentials, options may specify a host.
+    /// </summary>
     public static bool IsSettings(string name) =>
         name.EndsWith("config", StringComparison.OrdinalIgnoreCase)
         || name.EndsWith("options", StringComparison.OrdinalIgnoreCase)

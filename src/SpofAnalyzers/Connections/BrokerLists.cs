@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Connections;
 
 /// <summary>
-/// Whether any connection to RabbitMQ is opened with a list of brokers. A factory is often made in one place and used in another, and a list wins
-/// over the host of the factory.
+/// Determines whether any RabbitMQ connection in the compilation is opened with a list of brokers. The search covers the whole
+/// compilation because a factory is often created in one place and used in another, and a list overrides the factory's host.
 /// </summary>
 internal sealed class BrokerLists
 {
@@ -23,7 +23,7 @@ internal sealed class BrokerLists
                     )
             );
 
-    /// <summary>True when a connection is given a list, or a resolver of one.</summary>
+    /// <summary>True if any connection receives a list of brokers or an endpoint resolver.</summary>
     public bool AreUsed { get; }
 
     public static BrokerLists ListsInCompilation(FactContext context, CancellationToken cancellationToken) =>

@@ -1,11 +1,13 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>The address of a client in <see cref="LibraryModels"/>, followed through the settings objects that carry it.</summary>
+/// <summary>Resolves the address of a <see cref="LibraryModels"/> client by tracing its arguments and settings.</summary>
 internal sealed class CarriedAddress(ClientApi api, FactContext context, CancellationToken cancellationToken)
 {
     private readonly FlowWalk _walk = new();
 
-    /// <summary>What the client's own properties are set to, else what it is given; null when neither holds an address.</summary>
+    /// <summary>
+    /// Returns the address from the client's own properties, or else from its arguments. Returns null if neither has one.
+    /// </summary>
     public AddressFact? AddressOfClient(IOperation client, IReadOnlyCollection<IArgumentOperation> given) =>
         OfSettings(client, isOwn: true)
         ?? OfArguments(given)
@@ -17,7 +19,7 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
             )
             .FirstOrDefault(a => a is not null);
 
-    /// <summary>True for settings whose creation is a connection of its own.</summary>
+    /// <summary>Returns true if creating an instance of the settings type counts as a separate connection.</summary>
     public static bool IsSettings(ITypeSymbol type, LibraryModels models) =>
         type is INamedTypeSymbol { InstanceConstructors: [var constructor, ..] } && models.Connection(constructor) is not null;
 
@@ -37,7 +39,9 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
         return null;
     }
 
-    /// <summary>The address in a value: a text, an address, several of them, a section, a region, or an object that carries one of these.</summary>
+    /// <summary>
+    /// Resolves the address from a string, URI, host list, configuration section, region, or an object that holds one of these.
+    /// </summary>
     private AddressFact? Follow(IOperation value) =>
         _walk.Follow(
             () => Read(value.Core()),
@@ -65,16 +69,20 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
 
         if (core.Type?.Name == "RegionEndpoint")
         {
-            return
-                CloudRegion.Read(core, context, cancellationToken) is { } region
-                && AmazonServices.Host(api.Server, region.Name) is { } host
-                ? new()
-                {
-                    Source = AddressSource.Literal,
-                    Text = host,
-                    Location = region.Location,
-                }
-                : null;
+            if (
+                CloudRegion.Read(core, context, cancellationToken) is not { } region
+                || AmazonServices.Host(api.Server, region.Name) is not { } host
+            )
+            {
+                return null;
+            }
+
+            return new()
+            {
+                Source = AddressSource.Literal,
+                Text = host,
+                Location = region.Location,
+            };
         }
 
         if (ObjectSettings.Lambda(core) is { } lambda)
@@ -113,7 +121,10 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
             ?? OfOptions(value);
     }
 
-    /// <summary>What the properties are set to that hold the address; null too for an object that is passed and is a connection of its own.</summary>
+    /// <summary>
+    /// Resolves the address from the object's address properties. Returns null if there is none, or if the object is an argument
+    /// that counts as a separate connection.
+    /// </summary>
     private AddressFact? OfSettings(IOperation value, bool isOwn)
     {
         var settings = ObjectSettings.SettingsOfObject(value);
@@ -132,7 +143,7 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
         return entries.Concat(properties).OfType<IOperation>().Select(Follow).FirstOrDefault(address => address is not null);
     }
 
-    /// <summary>The property of an options class that is bound to a section of the configuration.</summary>
+    /// <summary>Resolves the address from a property of an options class that is bound to a configuration section.</summary>
     private AddressFact? OfOptions(IOperation value)
     {
         foreach (var property in api.Address.Properties)
@@ -146,7 +157,10 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
         return null;
     }
 
-    /// <summary>The setting that <c>section.Bind(options)</c> fills the address from: the one that a file has, else that of the last and usual property.</summary>
+    /// <summary>
+    /// Returns the configuration key from which <c>section.Bind(options)</c> reads the address. Prefers a key that a
+    /// configuration file sets, and falls back to the key of the last address property, which is the most common one.
+    /// </summary>
     private AddressFact? OfBinding(IAnonymousFunctionOperation setup)
     {
         var keys = (
@@ -161,40 +175,47 @@ internal sealed class CarriedAddress(ClientApi api, FactContext context, Cancell
             from property in api.Address.Properties
             select string.Join(":", section.Where(s => s != "").Append(property))
         ).ToList();
-        return (keys.Find(k => context.Configuration.Lookup(k).Any()) ?? keys.LastOrDefault()) is { } meant
-            ? new()
-            {
-                Source = AddressSource.ConfigurationKey,
-                Key = meant,
-                Location = setup.Syntax.GetLocation(),
-            }
-            : null;
+        if ((keys.Find(k => context.Configuration.Lookup(k).Any()) ?? keys.LastOrDefault()) is not { } addressKey)
+        {
+            return null;
+        }
+
+        return new()
+        {
+            Source = AddressSource.ConfigurationKey,
+            Key = addressKey,
+            Location = setup.Syntax.GetLocation(),
+        };
     }
 
-    /// <summary>A list of hosts that are objects of the library.</summary>
+    /// <summary>Resolves the address from a collection of the library's host objects.</summary>
     private AddressFact? Several(IOperation value)
     {
         var facts = WrittenLists
             .Elements(ObjectSettings.SettingsOfObject(value).Origin ?? value)
             ?.Select(e => Follow(e))
             .ToList();
-        return facts is null or { Count: 0 } ? null
-            : facts.TrueForAll(f => f is { Text: not null, Key: null })
-                ? facts[0]! with
-                {
-                    Text = string.Join(",", facts.Select(f => f!.Text)),
-                }
-            : facts.Find(f => f?.Key is not null) ?? facts[0];
+        if (facts is null or { Count: 0 })
+        {
+            return null;
+        }
+
+        if (facts.TrueForAll(f => f is { Text: not null, Key: null }))
+        {
+            return facts[0]! with { Text = string.Join(",", facts.Select(f => f!.Text)) };
+        }
+
+        return facts.Find(f => f?.Key is not null) ?? facts[0];
     }
 
-    /// <summary>The value of a property in <c>settings with { Property = … }</c>.</summary>
+    /// <summary>Returns the value assigned to the property in <c>settings with { Property = … }</c>, or null.</summary>
     private static IOperation? Changed(IOperation? origin, string property) =>
         (origin as IWithOperation)
             ?.Initializer.Initializers.OfType<ISimpleAssignmentOperation>()
             .FirstOrDefault(a => a.Target is IPropertyReferenceOperation target && target.Property.Name == property)
             ?.Value;
 
-    /// <summary>The value of a key in a dictionary that is written out.</summary>
+    /// <summary>Returns the value of the key in a dictionary initializer, or null.</summary>
     private static IOperation? Entry(IOperation? origin, string key)
     {
         foreach (var entry in (origin as IObjectCreationOperation)?.Initializer?.Initializers.AsEnumerable() ?? [])

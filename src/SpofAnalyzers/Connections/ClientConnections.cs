@@ -1,9 +1,15 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Connections of the clients in <see cref="LibraryModels"/>: which of a client and its settings is the connection, and what it is told.</summary>
+/// <summary>
+/// Finds the connections of the clients in <see cref="LibraryModels"/>. Decides whether the client or its settings object
+/// represents the connection, and resolves the address.
+/// </summary>
 internal static class ClientConnections
 {
-    /// <summary>Null when the address is given to an object whose creation is a connection of its own.</summary>
+    /// <summary>
+    /// Returns the connection that the operation creates, or null if the address is set on an object that counts as a separate
+    /// connection.
+    /// </summary>
     public static MadeConnection? Made(
         IOperation operation,
         ImmutableArray<IArgumentOperation> arguments,
@@ -45,7 +51,8 @@ internal static class ClientConnections
             );
         }
 
-        // A settings object without an address is passed to, or filled by, something that has one; another client is a connection of its own.
+        // A settings object without an address is not a connection: the code that receives or fills it has the address.
+        // Any other client counts as a connection.
         var isTold = given.Exists(g => Array.IndexOf(api.Address.Parameters, g.Parameter?.Name) >= 0);
         var isElsewhere =
             api.IsToldLater
@@ -54,13 +61,13 @@ internal static class ClientConnections
         return isElsewhere ? null : new(api, NotTold(api, operation.Syntax.GetLocation()), [], operation);
     }
 
-    /// <summary>What is known of a client that is given no address.</summary>
+    /// <summary>Creates the address fact for a client that is configured without an address.</summary>
     public static AddressFact NotTold(ClientApi api, Location location) =>
         api.Server.AmazonName is not null
             ? AmazonServices.Somewhere(api, location)
             : AddressFact.Unknown("no host is set on the client here", location);
 
-    /// <summary>True for settings that are neither made here nor read from the configuration.</summary>
+    /// <summary>Returns true for AWS settings that are neither created here nor read from configuration.</summary>
     private static bool IsHidden(IArgumentOperation argument) =>
         argument.Value.Core() is { Type: { } type } value
         && AmazonServices.IsSettings(type.Name)
@@ -71,7 +78,9 @@ internal static class ClientConnections
         operation is IInvocationOperation { TargetMethod.IsExtensionMethod: true, Instance: null }
         && argument.Parameter?.Ordinal == 0;
 
-    /// <summary>True for settings of a kind that the compilation creates: the connection is where it does.</summary>
+    /// <summary>
+    /// Returns true if the compilation creates settings of the argument's type. The connection is then recorded at that creation.
+    /// </summary>
     private static bool IsMadeElsewhere(IArgumentOperation argument, FactContext context, CancellationToken cancellationToken) =>
         argument.Value.Core().Type is { } type
         && CarriedAddress.IsSettings(type, context.Options.Models)

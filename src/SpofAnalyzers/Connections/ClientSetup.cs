@@ -1,16 +1,16 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>The call that makes a connection, and the one beside it by which Aspire enriches its context.</summary>
+/// <summary>Represents the call that creates a connection and any Aspire <c>Enrich…DbContext</c> calls for it.</summary>
 internal sealed class ClientSetup
 {
     private readonly (ClientApi Api, SyntaxNode Call)[] _calls;
     private readonly string? _contextType;
 
-    /// <param name="api">The member that makes the connection.</param>
-    /// <param name="call">Where it is called.</param>
-    /// <param name="contextType">Simple name of the context that it is for; null for none.</param>
+    /// <param name="api">The library member that creates the connection.</param>
+    /// <param name="call">The call to that member.</param>
+    /// <param name="contextType">The simple name of the <c>DbContext</c> that uses the connection, or null.</param>
     /// <param name="models">The library models of the project.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <param name="cancellationToken">The cancellation token.</param>
     public ClientSetup(
         ClientApi api,
         SyntaxNode call,
@@ -33,7 +33,7 @@ internal sealed class ClientSetup
         ];
     }
 
-    /// <summary>What they bring by themselves, unless their settings switch it off.</summary>
+    /// <summary>The client options that these calls enable by default, except those that their settings disable.</summary>
     public IEnumerable<string> Options =>
         _calls
             .SelectMany(c =>
@@ -47,7 +47,7 @@ internal sealed class ClientSetup
             )
             .Distinct();
 
-    /// <summary>The configuration sections from which an integration takes its settings, the one that wins first.</summary>
+    /// <summary>Returns the configuration sections that an Aspire integration reads, highest precedence first.</summary>
     public IReadOnlyList<string> SectionsFor(AddressFact address)
     {
         if (_calls.Select(c => c.Api.Section).FirstOrDefault(s => s is not null) is not { } section)

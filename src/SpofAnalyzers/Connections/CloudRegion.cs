@@ -1,13 +1,15 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>A region of a cloud that the code names by a constant.</summary>
-/// <param name="Name">As written: <c>EUWest1</c> of a field, <c>eu-west-1</c> of a text.</param>
-/// <param name="Location">The constant.</param>
+/// <summary>Represents a cloud region that the code specifies with a constant.</summary>
+/// <param name="Name">The name as written: <c>EUWest1</c> for a field, <c>eu-west-1</c> for a string.</param>
+/// <param name="Location">The location of the constant.</param>
 internal sealed record CloudRegion(string Name, Location Location)
 {
     private const string AmazonRegion = "Amazon.RegionEndpoint";
 
-    /// <summary>Follows a value to the region that it is; null when configuration, the environment or a caller decides.</summary>
+    /// <summary>
+    /// Traces a value to a constant region. Returns null if the region comes from configuration, the environment or a caller.
+    /// </summary>
     public static CloudRegion? Read(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
         var origin = new FlowSearch<IOperation>([value.Core()], GetSource).GetEnds().FirstOrDefault();

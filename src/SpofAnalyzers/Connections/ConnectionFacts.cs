@@ -2,7 +2,9 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Finds connections to databases, caches and brokers. One operation gives at most one fact, in the analyzers as in the tool.</summary>
+/// <summary>
+/// Finds connections to databases, caches and brokers. One operation yields at most one fact, in the analyzers and in the tool.
+/// </summary>
 internal static class ConnectionFacts
 {
     public static Extracted<ConnectionFact> Extract(
@@ -27,19 +29,21 @@ internal static class ConnectionFacts
             var isBound = operation is IInvocationOperation or IObjectCreationOperation;
             var made = isBound ? Made(operation!, context, cancellationToken) : null;
             var isTakenOver = made is not null && paths.IsTakenOver(node);
-            var fact = made is null
-                ? isBound
-                    ? null
-                    : byName?.ConnectionFromName(node)
-                : isTakenOver
-                    ? null
-                    : Fact(made, null, uses, context, cancellationToken);
+            ConnectionFact? fact = null;
+            if (!isBound)
+            {
+                fact = byName?.ConnectionFromName(node);
+            }
+            else if (made is not null && !isTakenOver)
+            {
+                fact = Fact(made, null, uses, context, cancellationToken);
+            }
             if (fact is not null)
             {
                 facts.AddRange(made is null ? [fact] : ByCaller(made, fact, uses, context, cancellationToken));
             }
 
-            // A "new(…)" was not looked at for its name, so it only counts when it turned out to be one.
+            // A target-typed "new(…)" was not selected by name, so it counts as a candidate only if it is a connection.
             if (fact is not null || isTakenOver || node is not ImplicitObjectCreationExpressionSyntax)
             {
                 candidates++;
@@ -64,7 +68,10 @@ internal static class ConnectionFacts
         return new Extracted<ConnectionFact>(facts, candidates, bound, matched);
     }
 
-    /// <summary>One connection for each address that callers hand to the method around it; the connection as it is where that settles nothing.</summary>
+    /// <summary>
+    /// Returns one connection for each address that callers pass to the enclosing method, or the original connection if no caller
+    /// passes a known address.
+    /// </summary>
     private static IReadOnlyList<ConnectionFact> ByCaller(
         MadeConnection made,
         ConnectionFact fact,
@@ -93,7 +100,7 @@ internal static class ConnectionFacts
         return known.Count == 0 ? [fact] : known;
     }
 
-    /// <summary>Calls and creations that by their name may make a connection, in the order in which they stand.</summary>
+    /// <summary>Returns the calls and object creations whose names suggest a connection, in source order.</summary>
     private static IEnumerable<SyntaxNode> Candidates(SyntaxTree tree, LibraryModels models, CancellationToken cancellationToken)
     {
         var names = TreeNames.NamesInFile(tree, cancellationToken);
@@ -106,7 +113,10 @@ internal static class ConnectionFacts
             .OrderBy(n => n.SpanStart);
     }
 
-    /// <summary>Common names (<c>Create</c>, <c>Connect</c>) only count on the type that they belong to, or where <c>using static</c> may mean it.</summary>
+    /// <summary>
+    /// Returns true if the call may create a connection. A static method with a common name (<c>Create</c>, <c>Connect</c>)
+    /// counts only if it is called on its declaring type or may be imported with <c>using static</c>.
+    /// </summary>
     private static bool MayConnect(InvocationExpressionSyntax call, LibraryModels models, CancellationToken cancellationToken)
     {
         foreach (var api in models.MethodsNamed(TreeNames.NameOf(call)!))
@@ -135,7 +145,9 @@ internal static class ConnectionFacts
         return false;
     }
 
-    /// <summary>A <c>new(…)</c> whose type only binding tells: looked at when it is given a text or sets a host.</summary>
+    /// <summary>
+    /// Returns true if a target-typed <c>new(…)</c> is worth binding: it has one or two arguments or sets an address property.
+    /// </summary>
     private static bool MayConnect(BaseObjectCreationExpressionSyntax creation, LibraryModels models) =>
         creation.ArgumentList?.Arguments.Count is 1 or 2
         || creation
@@ -144,8 +156,8 @@ internal static class ConnectionFacts
             == true;
 
     /// <summary>
-    /// The connection that a call or creation makes, or null when it makes none. It says that requests need it and leaves the rest open: that
-    /// would take a look at other code.
+    /// Returns the connection that a call or object creation creates, or null. Other code is not analyzed, so the fact assumes
+    /// the request phase and leaves usage, failure handling and limits unknown.
     /// </summary>
     public static ConnectionFact? From(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         Made(operation, context, cancellationToken) is { } made ? Fact(made, null, null, context, cancellationToken) : null;
@@ -213,7 +225,7 @@ internal static class ConnectionFacts
             }
         }
 
-        // Where a DbConnection or data source is passed, the fact is where that is made.
+        // If a DbConnection or data source is passed, the connection is recorded where that object is created.
         return new CarriedAddress(api, context, cancellationToken).AddressOfClient(operation, [.. arguments]) is { } address
             ? new(api, address, [], operation)
             : null;
@@ -247,7 +259,7 @@ internal static class ConnectionFacts
         );
     }
 
-    /// <summary>Where an integration connects that is given this name.</summary>
+    /// <summary>Returns the address that an Aspire integration uses for a connection name or service name.</summary>
     public static AddressFact AddressOfName(ClientApi api, string name, Location location) =>
         api.IsDiscovered
             ? new()
@@ -263,11 +275,11 @@ internal static class ConnectionFacts
                 Location = location,
             };
 
-    /// <param name="made">The connection.</param>
-    /// <param name="path">The way that leads to it from another project.</param>
-    /// <param name="uses">Finds out whether, when and how much it is needed; null where nobody asks.</param>
-    /// <param name="context">The compilation.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <param name="made">The operation that creates the connection, with its address.</param>
+    /// <param name="path">The call path that leads to the connection from another project, or null.</param>
+    /// <param name="uses">The usage analysis, or null to skip the analysis of phase, failure handling and limits.</param>
+    /// <param name="context">The compilation context.</param>
+    /// <param name="cancellationToken">The cancellation token.</param>
     private static ConnectionFact Fact(
         MadeConnection made,
         SetupPath? path,
@@ -285,30 +297,34 @@ internal static class ConnectionFacts
             ? ConnectionPhase.PhaseOfConnection(operation, contextType, options, context, cancellationToken)
             : UsePhase.Request;
         phase |= api.Library.IsNeededAtStart ? UsePhase.Startup : 0;
+        var name = contextType?.Name ?? ConnectionNames.NameOfConnection(operation, api.Server, address);
+        var failsStartup =
+            phase.HasFlag(UsePhase.Startup)
+            && !(
+                ConnectionPhase.Opening(operation) is { } opening
+                && CallProtection.MayBeHandled(opening, context, cancellationToken)
+            );
+        var failsCaller = uses is not null
+            ? ConnectionFailure.FailsCaller(operation, api, contextType, context, cancellationToken)
+            : null;
+        var limits = uses is not null
+            ? ConnectionLimits.LimitsOfConnection(operation, api, options, context, cancellationToken)
+            : ConnectionLimits.None;
         var fact = new ConnectionFact
         {
             Server = api.Server,
             Library = api.Library,
             Models = context.Options.Models,
-            Name = contextType?.Name ?? ConnectionNames.NameOfConnection(operation, api.Server, address),
+            Name = name,
             Address = address,
             Location = (path?.Call ?? operation).NameLocation(),
             Registration = path is null ? null : operation.NameLocation(),
             Phase = phase,
-            FailsStart =
-                phase.HasFlag(UsePhase.Startup)
-                && !(
-                    ConnectionPhase.Opening(operation) is { } opening
-                    && CallProtection.MayBeHandled(opening, context, cancellationToken)
-                ),
-            FailsCaller = uses is not null
-                ? ConnectionFailure.FailsCaller(operation, api, contextType, context, cancellationToken)
-                : null,
+            FailsStart = failsStartup,
+            FailsCaller = failsCaller,
             Options = options,
             Sections = setup.SectionsFor(address),
-            Limits = uses is not null
-                ? ConnectionLimits.LimitsOfConnection(operation, api, options, context, cancellationToken)
-                : ConnectionLimits.None,
+            Limits = limits,
             IsDevelopmentOnly = path?.IsDevelopmentOnly == true || DevelopmentOnly.Covers(operation),
             IsDefault = UnsetOnly.Covers(operation),
         };
@@ -316,9 +332,9 @@ internal static class ConnectionFacts
     }
 }
 
-/// <summary>A connection that an operation makes, before its surroundings are looked at.</summary>
-/// <param name="Api">The member that makes it.</param>
-/// <param name="Address">Where it connects to.</param>
-/// <param name="Options">Failover settings found while the address was read.</param>
-/// <param name="Operation">The call or creation.</param>
+/// <summary>Represents an operation that creates a connection, before the surrounding code is analyzed.</summary>
+/// <param name="Api">The library member that creates the connection.</param>
+/// <param name="Address">The address of the server.</param>
+/// <param name="Options">The failover settings that were found while the address was resolved.</param>
+/// <param name="Operation">The call or object creation.</param>
 internal sealed record MadeConnection(ClientApi Api, AddressFact Address, IReadOnlyList<string> Options, IOperation Operation);

@@ -3,10 +3,10 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Tells what happens to the callers of a connection when its target is away, from the uses that the compilation shows.</summary>
+/// <summary>Determines from the uses in the compilation whether an outage of a connection's server fails callers.</summary>
 internal sealed class ConnectionFailure
 {
-    /// <summary>A client used in more places than this is not followed.</summary>
+    /// <summary>The maximum number of call sites to analyze for one client. With more, the result is unknown.</summary>
     private const int MaxUses = 200;
 
     private readonly FactContext _context;
@@ -14,7 +14,7 @@ internal sealed class ConnectionFailure
 
     private ConnectionFailure(FactContext context) => _context = context;
 
-    /// <summary>False when every visible use has a handler that goes on; true when one has none; null when that is unknown.</summary>
+    /// <summary>Returns false if every visible use has a fallback, true if any use has none, and null if unknown.</summary>
     public static bool? FailsCaller(
         IOperation operation,
         ClientApi api,
@@ -49,7 +49,10 @@ internal sealed class ConnectionFailure
         return onOpening == CallOutcome.Unknown || opening!.Ancestors().Any(a => a is IAnonymousFunctionOperation) ? null : true;
     }
 
-    /// <summary>The same for all uses of a client, whoever made it.</summary>
+    /// <summary>
+    /// Returns true if any of the server calls has no fallback, false if all have one, and null if unknown. Covers every instance
+    /// of the client type, wherever it is created.
+    /// </summary>
     public static bool? ToleratesLoss(ServerCalls calls, FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c => new ConnectionFailure(c)).Ask(calls, cancellationToken);
 
@@ -107,7 +110,10 @@ internal sealed class ConnectionFailure
         return covered > 0 && !isUndecided ? false : null;
     }
 
-    /// <summary>One use without a handler decides, and the files that write the type have it most often.</summary>
+    /// <summary>
+    /// Returns the files that mention a receiver type first. They are the most likely to have an unhandled call, which ends the
+    /// search.
+    /// </summary>
     private IEnumerable<SyntaxTree> NearestFirst(string[] receivers, CancellationToken cancellationToken)
     {
         return _context
@@ -118,7 +124,7 @@ internal sealed class ConnectionFailure
             Array.Exists(receivers, TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention);
     }
 
-    /// <summary>StackExchange.Redis drops such a command in silence when there is no connection.</summary>
+    /// <summary>Returns true for a StackExchange.Redis command that is silently dropped if there is no connection.</summary>
     private static bool IsFireAndForget(IOperation use)
     {
         const int FireAndForget = 2;
@@ -137,8 +143,8 @@ internal sealed class ConnectionFailure
     }
 
     /// <summary>
-    /// True when the call is on one of the types, or on something that hangs off it (<c>db.Orders.Where(…).ToList()</c>). Of a call that does not
-    /// bind, because its library is missing, the written types tell.
+    /// Returns true if the call chain starts from or passes through a client type (<c>db.Orders.Where(…).ToList()</c>). If the
+    /// call does not bind because its library is missing, the type name in the source is used.
     /// </summary>
     private bool IsOn(IOperation use, ExpressionSyntax target, ServerCalls calls, string name)
     {

@@ -1,21 +1,21 @@
 namespace SpofAnalyzers.Connections;
 
 /// <summary>
-/// Follows a client from where it is made to who holds it: through builders and wrappers, variables and private members, to the registration
-/// that hands it out. Whatever cannot be followed counts as a use.
+/// Traces a client from its creation through builders, wrappers, variables and private members to its service registration.
+/// A client that cannot be traced counts as used.
 /// </summary>
 internal sealed class ConnectionHolders(FactContext context, CancellationToken cancellationToken)
 {
-    /// <summary>Members of every object, and those that end it: they need nothing of what the client connects to.</summary>
+    /// <summary>The names of <see cref="object"/> and disposal methods, which do not need the client's server.</summary>
     private static readonly string[] Idle = ["ToString", "GetHashCode", "GetType", "Equals", "Dispose", "DisposeAsync"];
 
     private readonly FlowWalk _walk = new();
     private readonly HashSet<string> _types = new(StringComparer.Ordinal);
 
-    /// <summary>Simple names of the types by which others are handed the client; complete after <see cref="IsUsed"/>.</summary>
+    /// <summary>The simple names of the types that expose the client. Complete after <see cref="IsUsed"/> returns.</summary>
     public IReadOnlyCollection<string> Types => _types;
 
-    /// <summary>True when the code around it uses the client; false when it only registers or drops it.</summary>
+    /// <summary>Returns true if the surrounding code uses the client, or false if it only registers or discards it.</summary>
     public bool IsUsed(IOperation client) => IsValueUsed(client);
 
     private bool IsValueUsed(IOperation value) => _walk.Follow(() => IsUsedByParent(value), unknown: true);
@@ -65,7 +65,9 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
         }
     }
 
-    /// <summary>A call on the client: it reaches out, or it only makes another object of the library that will.</summary>
+    /// <summary>
+    /// Returns true if a call on the client may contact the server, or creates another library object that is then used.
+    /// </summary>
     private bool IsCallUsed(IInvocationOperation call)
     {
         var method = call.TargetMethod;
@@ -91,7 +93,10 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
         Array.Exists(["Build", "Get", "Create"], verb => method.StartsWith(verb, StringComparison.Ordinal))
         && !method.EndsWith("Async", StringComparison.Ordinal);
 
-    /// <summary>What a method or lambda answers with: for a registration the service, for a method the results of its calls.</summary>
+    /// <summary>
+    /// Returns true if a caller uses the returned value. A value that a registration's factory lambda returns counts as
+    /// registered, not as used.
+    /// </summary>
     private bool IsAnswerUsed(IOperation value)
     {
         if (SourceBodies.BodiesInCompilation(context).EnclosingMethod(value, cancellationToken) is { } method)
@@ -108,7 +113,7 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
         return (lambda as IAnonymousFunctionOperation)?.ReceivingCall() is not { } receiver || !IsRegistration(receiver);
     }
 
-    /// <summary>Takes down what the container hands out; false for any other call.</summary>
+    /// <summary>Records the service types that the call registers. Returns false if the call is not a registration.</summary>
     private bool IsRegistration(IInvocationOperation call)
     {
         _types.UnionWith(ServiceRegistrations.GetTypeNames(call));
@@ -117,7 +122,7 @@ internal sealed class ConnectionHolders(FactContext context, CancellationToken c
 
     private bool IsReferenceUsed(ILocalSymbol local, IOperation value) => ValueFlow.FindReads(local, value).Any(IsValueUsed);
 
-    /// <summary>A member that only its own type can see is used where that type does something with it.</summary>
+    /// <summary>Returns true if the member is not private, or if its containing type uses its value.</summary>
     private bool IsMemberUsed(ISymbol member)
     {
         if (member.DeclaredAccessibility != Accessibility.Private)

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>How often a connection repeats a command that fails and how long a command may take, as the options beside the address say.</summary>
-/// <param name="Retries">How often a command is repeated whose connection is lost. Null when nothing repeats it, or when the code does not show how often.</param>
-/// <param name="Seconds">Time for one command; null when the options leave it to the connection string.</param>
-/// <param name="Locations">Where this is said.</param>
+/// <summary>Represents the retry count and command timeout that the options of a connection specify.</summary>
+/// <param name="Retries">The number of retries after a lost connection, or null if retries are off or unknown.</param>
+/// <param name="Seconds">The command timeout in seconds, or null if it is left to the connection string.</param>
+/// <param name="Locations">The locations of the calls that set these values.</param>
 internal sealed record ConnectionLimits(int? Retries, double? Seconds, IReadOnlyList<Location> Locations)
 {
     /// <summary><c>ExecutionStrategy.DefaultMaxRetryCount</c> of EF Core.</summary>
@@ -11,14 +11,15 @@ internal sealed record ConnectionLimits(int? Retries, double? Seconds, IReadOnly
 
     public static ConnectionLimits None { get; } = new(null, null, []);
 
-    /// <summary>What the library does by itself, where the program leaves it so.</summary>
+    /// <summary>The default retries and timeouts of the library, or null if the program may override them.</summary>
     public SdkDefaults? Defaults { get; init; }
 
-    /// <param name="operation">The call or creation that makes the connection.</param>
-    /// <param name="api">What it calls.</param>
-    /// <param name="options">What is known to stand around it.</param>
-    /// <param name="context">The compilation.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <summary>Reads the limits from the options delegates that are passed where the connection is created.</summary>
+    /// <param name="operation">The call or object creation that creates the connection.</param>
+    /// <param name="api">The library member that the operation calls.</param>
+    /// <param name="options">The client options already found for the connection.</param>
+    /// <param name="context">The compilation context.</param>
+    /// <param name="cancellationToken">The cancellation token.</param>
     public static ConnectionLimits LimitsOfConnection(
         IOperation operation,
         ClientApi api,
@@ -28,28 +29,25 @@ internal sealed record ConnectionLimits(int? Retries, double? Seconds, IReadOnly
     )
     {
         var server = api.Server;
-        int? retries =
-            !options.Contains(ClientOptions.RetryOnFailure) ? null
-            : server.Driver?.UnlistedLoss is null ? DefaultRetries
-            : 0;
+        int? retries = null;
+        if (options.Contains(ClientOptions.RetryOnFailure))
+        {
+            retries = server.Driver?.UnlistedLoss is null ? DefaultRetries : 0;
+        }
+
         double? seconds = null;
         var locations = new List<Location>();
-        foreach (
-            var call in (operation as IInvocationOperation)
-                ?.Arguments.SelectMany(a =>
-                    SourceBodies.BodiesInCompilation(context).OfDelegate(a.Value, cancellationToken)?.Descendants() ?? []
-                )
-                .OfType<IInvocationOperation>()
-                ?? []
-        )
+        var optionCalls = (operation as IInvocationOperation)
+            ?.Arguments.SelectMany(a =>
+                SourceBodies.BodiesInCompilation(context).OfDelegate(a.Value, cancellationToken)?.Descendants() ?? []
+            )
+            .OfType<IInvocationOperation>();
+        foreach (var call in optionCalls ?? [])
         {
             switch (call.TargetMethod.Name)
             {
                 case "EnableRetryOnFailure":
-                    retries =
-                        LostConnections.AreLeftOut(call, server) ? 0
-                        : call.Arguments.Argument("maxRetryCount") is { } count ? count.ConstantNumber()
-                        : DefaultRetries;
+                    retries = LostConnections.AreLeftOut(call, server) ? 0 : ReadMaxRetryCount(call);
                     locations.Add(call.NameLocation());
                     break;
                 case "CommandTimeout":
@@ -64,4 +62,7 @@ internal sealed record ConnectionLimits(int? Retries, double? Seconds, IReadOnly
             Defaults = api.Library.Defaults is { } defaults && defaults.HoldIn(context, cancellationToken) ? defaults : null,
         };
     }
+
+    private static int? ReadMaxRetryCount(IInvocationOperation enableRetry) =>
+        enableRetry.Arguments.Argument("maxRetryCount") is { } count ? count.ConstantNumber() : DefaultRetries;
 }

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Names a connection as a person would: its context type, the type that opens it, or what its key says.</summary>
+/// <summary>Names a connection after its <c>DbContext</c>, its containing type or its configuration key.</summary>
 internal static class ConnectionNames
 {
-    /// <summary>The DbContext that the call configures, or null.</summary>
+    /// <summary>Returns the <c>DbContext</c> type that the call configures, or null.</summary>
     public static INamedTypeSymbol? ContextType(IOperation operation, FactContext context)
     {
         if (
@@ -31,7 +31,10 @@ internal static class ConnectionNames
         return operation.EnclosingSymbol()?.ContainingType is { } type && IsContext(type) ? type : WrittenAround(operation);
     }
 
-    /// <summary>One call in its function that does not bind, such as that of a package which is not at hand, leaves <c>AddDbContext&lt;T></c> unbound too.</summary>
+    /// <summary>
+    /// Reads the <c>DbContext</c> type from the syntax of an enclosing call. <c>AddDbContext&lt;T></c> does not bind if any call
+    /// in its lambda does not, for example because a package is missing.
+    /// </summary>
     private static INamedTypeSymbol? WrittenAround(IOperation operation) =>
         operation
             .Syntax.Ancestors()
@@ -53,8 +56,14 @@ internal static class ConnectionNames
             || type.Name is "Program" or "Startup" or "<Program>$"
             || type.Name.EndsWith("Extensions", StringComparison.Ordinal)
             || type.Name.EndsWith("Module", StringComparison.Ordinal);
-        // A key that only may change a known host says nothing about the connection.
-        return !isPlumbing ? type!.Name : (address.UnknownReason is null ? KeyName(address.Key) : null) ?? server.Name;
+        if (!isPlumbing)
+        {
+            return type!.Name;
+        }
+
+        // A key that merely may override a known host does not identify the connection.
+        var keyName = address.UnknownReason is null ? KeyName(address.Key) : null;
+        return keyName ?? server.Name;
     }
 
     private static bool IsContext(INamedTypeSymbol type)
@@ -70,7 +79,7 @@ internal static class ConnectionNames
         return false;
     }
 
-    /// <summary>"Orders" of <c>ConnectionStrings:Orders</c>, "Redis" of <c>Redis:Endpoint</c>.</summary>
+    /// <summary>Returns "Orders" for <c>ConnectionStrings:Orders</c> and "Redis" for <c>Redis:Endpoint</c>.</summary>
     private static string? KeyName(string? key)
     {
         if (key is null)
@@ -79,8 +88,12 @@ internal static class ConnectionNames
         }
 
         var parts = key.Split(':');
-        return parts.Length > 1 && string.Equals(parts[0], "ConnectionStrings", StringComparison.OrdinalIgnoreCase) ? parts[1]
-            : parts.Length > 1 ? parts[parts.Length - 2]
-            : parts[0];
+        if (parts.Length == 1)
+        {
+            return parts[0];
+        }
+
+        var isConnectionString = string.Equals(parts[0], "ConnectionStrings", StringComparison.OrdinalIgnoreCase);
+        return isConnectionString ? parts[1] : parts[parts.Length - 2];
     }
 }

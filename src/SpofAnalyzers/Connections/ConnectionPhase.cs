@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>When a connection is needed: while the host starts, for requests, or by background work.</summary>
+/// <summary>Determines when a connection is needed: during startup, for requests or for background work.</summary>
 internal static class ConnectionPhase
 {
     public static UsePhase PhaseOfConnection(
@@ -37,7 +37,7 @@ internal static class ConnectionPhase
         var opening = Opening(operation);
         if (opening is null)
         {
-            // A client that connects when it is first used is needed then, and by whom it belongs to.
+            // A client that connects on first use is needed in the phase of the code that owns it.
             return
                 operation is IObjectCreationOperation
                 && CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Background
@@ -49,7 +49,7 @@ internal static class ConnectionPhase
         var isMultiplexer = opening is IInvocationOperation { TargetMethod.ContainingType.Name: "ConnectionMultiplexer" };
         if (isMultiplexer && options.Contains(ClientOptions.ConnectsLater))
         {
-            return UsePhase.Request; // Connect returns without a connection, so that the start does not need one.
+            return UsePhase.Request; // Connect returns without a connection, so startup does not need one.
         }
 
         if (
@@ -61,11 +61,11 @@ internal static class ConnectionPhase
             return UsePhase.Startup | UsePhase.Request;
         }
 
-        // A multiplexer or broker connection opened at the start is used afterwards; a database connection is opened for what it does.
+        // A multiplexer or broker connection opened at startup is also used later; a database connection is short-lived.
         return phase == UsePhase.Startup && !IsDatabaseConnection(operation) ? UsePhase.Startup | UsePhase.Request : phase;
     }
 
-    /// <summary>The operation that opens the connection, or null when it is opened lazily by a library.</summary>
+    /// <summary>Returns the operation that opens the connection, or null if the library opens it lazily.</summary>
     public static IOperation? Opening(IOperation operation) =>
         operation switch
         {

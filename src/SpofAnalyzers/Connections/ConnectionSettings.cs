@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Failover settings that stand in code next to the address.</summary>
+/// <summary>Reads the failover options that code sets where it creates a connection.</summary>
 internal static class ConnectionSettings
 {
     public static IEnumerable<string> Around(IOperation operation, FactContext context)
@@ -52,7 +52,7 @@ internal static class ConnectionSettings
         }
     }
 
-    /// <summary>Settings among the arguments of a call that is not bound, by their names.</summary>
+    /// <summary>Returns the options in the arguments of an unbound call, recognized by method name.</summary>
     public static IEnumerable<string> Written(SyntaxNode call) => Named(call.DescendantNodes());
 
     private static IEnumerable<string> InLambda(IAnonymousFunctionOperation lambda)
@@ -66,7 +66,7 @@ internal static class ConnectionSettings
         }
     }
 
-    /// <summary>A method passed by name: <c>UseSqlServer(text, ConfigureSqlOptions)</c>.</summary>
+    /// <summary>Returns the options that a method group sets: <c>UseSqlServer(text, ConfigureSqlOptions)</c>.</summary>
     private static IEnumerable<string> InMethod(IMethodSymbol method)
     {
         foreach (var reference in method.DeclaringSyntaxReferences)
@@ -97,7 +97,7 @@ internal static class ConnectionSettings
             _ => null,
         };
 
-    /// <summary><c>builder.ConnectionString</c> of a builder that sets its failover properties in code.</summary>
+    /// <summary>Returns the failover options that code sets on a connection string builder.</summary>
     private static IEnumerable<string> OfBuilder(IOperation value)
     {
         var builder = value switch
@@ -128,7 +128,10 @@ internal static class ConnectionSettings
         }
     }
 
-    /// <summary>A data source of several hosts before Npgsql 10: run with 8.0.0, 9.0.2 and 10.0.3. A connection takes the role in each.</summary>
+    /// <summary>
+    /// Returns true for a data source before Npgsql 10, which does not accept the server role in a multi-host connection string.
+    /// Tested with 8.0.0, 9.0.2 and 10.0.3. <c>NpgsqlConnection</c> accepts the role in all of them.
+    /// </summary>
     private static bool TakesNoRoleInText(IOperation operation, FactContext context)
     {
         var made = operation is IInvocationOperation call ? call.TargetMethod : ((IObjectCreationOperation)operation).Constructor;

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Connections;
 
 /// <summary>
-/// Tells connections that code uses from those that are registered and never asked for. A connection counts as used where one of the types
-/// by which it can be had is written anywhere but in its own declaration and in registrations.
+/// Distinguishes connections that code uses from those that are registered but never resolved. A connection counts as used if a
+/// type that exposes it is referenced outside its own declaration and its registrations.
 /// </summary>
 internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
 {
@@ -10,7 +10,7 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
 
     private readonly UnusedTypes _unused = new(context, trees, cancellationToken);
 
-    /// <summary>The fact with what is known of its use.</summary>
+    /// <summary>Returns a copy of the fact with its usage information filled in.</summary>
     public ConnectionFact Complete(ConnectionFact fact, IOperation operation, INamedTypeSymbol? contextType)
     {
         if (_unused.Around(operation.Syntax) is { } type)
@@ -22,7 +22,7 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
         return With(fact, types) with { IsOfOwnEndpoints = _isGateway.Value && IsOfOwnEndpoints(operation, types) };
     }
 
-    /// <summary>True when it is made in an endpoint, or when only endpoints of this program write a type by which it can be had.</summary>
+    /// <summary>Returns true if only this program's endpoints create the connection or reference its types.</summary>
     private bool IsOfOwnEndpoints(IOperation operation, IReadOnlyCollection<string>? types)
     {
         if (types is null or { Count: 0 })
@@ -30,7 +30,7 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
             return GatewayEndpoints.Hold(operation.Syntax, context, cancellationToken);
         }
 
-        // Declarations that stand in for the library of the client use nothing.
+        // Skip a referenced project that stubs the client library: its declarations are not uses.
         var client = (operation as IInvocationOperation)?.TargetMethod.ContainingAssembly ?? operation.Type?.ContainingAssembly;
         var libraries = context
             .Compilation.References.OfType<CompilationReference>()
@@ -47,32 +47,40 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
             );
     }
 
-    /// <summary>The same for a call that does not bind: only what a method of that name registers is known.</summary>
-    public ConnectionFact Complete(ConnectionFact fact, SyntaxNode made) =>
-        made is InvocationExpressionSyntax call
-            ? With(
-                fact,
-                Registered(TreeNames.NameOf(call) ?? "", () =>
-                    call
-                        .Expression.DescendantNodes()
-                        .OfType<TypeArgumentListSyntax>()
-                        .LastOrDefault()
-                        ?.Arguments.Select(TreeNames.NameOf)
-                        .FirstOrDefault()
-                )
-            )
-            : fact;
+    /// <summary>Fills in the usage of an unbound call from the services that a method of that name registers.</summary>
+    public ConnectionFact Complete(ConnectionFact fact, SyntaxNode made)
+    {
+        if (made is not InvocationExpressionSyntax call)
+        {
+            return fact;
+        }
 
-    private ConnectionFact With(ConnectionFact fact, IReadOnlyCollection<string>? types) =>
-        types is null || Mention(types, context.Compilation.SyntaxTrees, context.Options.Models, cancellationToken)
-            ? fact
-            : fact with
-            {
-                Use = types.Count == 0 ? ClientUse.Nowhere : ClientUse.NotHere,
-                TypeNames = types,
-            };
+        return With(fact, Registered(TreeNames.NameOf(call) ?? "", GetTypeArgumentName));
 
-    /// <summary>True when one of the files writes one of the types to get hold of the connection.</summary>
+        string? GetTypeArgumentName() =>
+            call
+                .Expression.DescendantNodes()
+                .OfType<TypeArgumentListSyntax>()
+                .LastOrDefault()
+                ?.Arguments.Select(TreeNames.NameOf)
+                .FirstOrDefault();
+    }
+
+    private ConnectionFact With(ConnectionFact fact, IReadOnlyCollection<string>? types)
+    {
+        if (types is null || Mention(types, context.Compilation.SyntaxTrees, context.Options.Models, cancellationToken))
+        {
+            return fact;
+        }
+
+        return fact with
+        {
+            Use = types.Count == 0 ? ClientUse.Nowhere : ClientUse.NotHere,
+            TypeNames = types,
+        };
+    }
+
+    /// <summary>Returns true if any of the files references one of the types to obtain the connection.</summary>
     public static bool Mention(
         IReadOnlyCollection<string> types,
         IEnumerable<SyntaxTree> trees,
@@ -88,7 +96,10 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
     ) =>
         types.SelectMany(type => NameMentions.MentionsOfName(type, tree, cancellationToken)).Where(m => !IsOwn(m, types, models));
 
-    /// <summary>Names of the types by which the connection can be had; none when only code around it can use it and does not; null when it is used.</summary>
+    /// <summary>
+    /// Returns the names of the types that expose the connection. The result is empty if only the surrounding code can use the
+    /// connection and does not, and null if the connection is used.
+    /// </summary>
     private IReadOnlyCollection<string>? TypesOf(IOperation operation, INamedTypeSymbol? contextType)
     {
         if (contextType is not null)
@@ -106,7 +117,7 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
         return Held(operation);
     }
 
-    /// <summary>What a method of the library registers; null where that is not known.</summary>
+    /// <summary>Returns the names of the services that a library method registers, or null if they are unknown.</summary>
     private IReadOnlyCollection<string>? Registered(string method, Func<string?> service) =>
         method.StartsWith("Add", StringComparison.Ordinal)
         && Array.Find(context.Options.Models.MethodsNamed(method), a =>
@@ -133,7 +144,7 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
                 .Distinct(),
         ];
 
-    /// <summary>The context, and the service that it is registered as.</summary>
+    /// <summary>Returns the names of the <c>DbContext</c> and of the service that it is registered as.</summary>
     private static IReadOnlyCollection<string> ContextTypes(IOperation operation, INamedTypeSymbol contextType) =>
         operation
             .Ancestors()
@@ -144,8 +155,8 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
         ?? [contextType.Name];
 
     /// <summary>
-    /// Inside the declaration of one of the types, or where one is registered, made or described to the tools of EF Core. Registered as another
-    /// service it can be had by a name that is not among them.
+    /// Returns true if the reference is inside the declaration of one of the types, or registers or creates one, or describes it
+    /// to the EF Core tools. A registration as a different service counts as a use, because that service's name is not tracked.
     /// </summary>
     private static bool IsOwn(SimpleNameSyntax mention, IReadOnlyCollection<string> types, LibraryModels models) =>
         mention.Parent switch
@@ -160,7 +171,7 @@ internal sealed class ConnectionUses(FactContext context, IReadOnlyList<SyntaxTr
             MemberAccessExpressionSyntax { Name.Identifier.ValueText: var method } access
                 when access.Expression == mention && models.ConnectingMethods.Contains(method) => true,
 
-            // Another client is a connection of its own, another context is the same one.
+            // A new client is a separate connection, but a new DbContext uses the same one.
             ObjectCreationExpressionSyntax creation
                 when creation.Type == mention && !mention.Identifier.ValueText.EndsWith("Context", StringComparison.Ordinal) =>
                 true,

@@ -1,9 +1,12 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>What is known of the value of an address, and what its hosts are.</summary>
+/// <summary>Looks up the known values of an address and classifies its hosts.</summary>
 internal static class ConnectionValues
 {
-    /// <summary>The connection strings that are known: the literal, the values of the key in the analyzed environments, or the default of a key that no file sets.</summary>
+    /// <summary>
+    /// Returns the known connection strings: the literal, the values of the key in the analyzed environments, or the default
+    /// value if no file sets the key.
+    /// </summary>
     public static IEnumerable<(string Text, ConfigurationValue? Source)> KnownConnectionStrings(
         AddressFact address,
         FactContext context
@@ -19,10 +22,10 @@ internal static class ConnectionValues
             _ => [],
         };
 
-    /// <summary>True for a host that is one machine as far as its text and the options tell.</summary>
+    /// <summary>Returns true if the host name identifies a single machine and the options do not exempt it.</summary>
     public static bool IsMachine(string host, FactContext context) => SingleHost.IsMachine(host, ExemptHosts(context));
 
-    /// <summary>Hosts and suffixes that the options call no single machine.</summary>
+    /// <summary>Returns the hosts and suffixes that the options exempt from being treated as a single machine.</summary>
     public static IReadOnlyList<string> ExemptHosts(FactContext context) =>
         [
             .. context.Options.AllowedHosts,
@@ -30,7 +33,7 @@ internal static class ConnectionValues
             .. context.Options.Hosts.ThirdPartyHosts.Select(h => h.Key),
         ];
 
-    /// <summary>True for connections that the options exempt, by key or by name.</summary>
+    /// <summary>Returns true if the options exempt the connection by key or by name.</summary>
     public static bool IsIgnored(string? key, FactContext context)
     {
         if (key is null)
@@ -46,10 +49,10 @@ internal static class ConnectionValues
         );
     }
 
-    /// <summary>The environment that a value holds in, or the file, for a message.</summary>
+    /// <summary>Returns the environment of the value, or else its file name, for use in a message.</summary>
     public static string PlaceOf(ConfigurationValue value) =>
         value.Environment ?? value.Path.Substring(value.Path.LastIndexOfAny(['/', '\\']) + 1);
 
-    /// <summary>True for one member of a cluster: a machine, or a container or pod with the number of an instance.</summary>
+    /// <summary>Returns true if the host is one cluster member: a machine, or a numbered container or pod.</summary>
     public static bool IsMember(string host, FactContext context) => SingleHost.IsMember(host, ExemptHosts(context));
 }

@@ -2,28 +2,28 @@ using System.Runtime.CompilerServices;
 
 namespace SpofAnalyzers.Connections;
 
-/// <summary>An address that reaches an API which connects to it.</summary>
-/// <param name="Address">Where the address comes from.</param>
-/// <param name="Server">What is connected to.</param>
-/// <param name="Owner">Type that connects.</param>
-/// <param name="Location">The call, creation or assignment.</param>
-/// <param name="IsDevelopmentOnly">Proven to run in development only.</param>
+/// <summary>Represents an address that is passed to an API that connects to it.</summary>
+/// <param name="Address">The address and its origin.</param>
+/// <param name="Server">The kind of server that the API connects to.</param>
+/// <param name="Owner">The name of the type that contains the operation.</param>
+/// <param name="Location">The location of the call, object creation or assignment.</param>
+/// <param name="IsDevelopmentOnly">True if the code is proven to run only in development.</param>
 internal sealed record EndpointSink(AddressFact Address, Server Server, string Owner, Location Location, bool IsDevelopmentOnly)
 {
-    /// <summary>True when it is set only where nobody else has set one.</summary>
+    /// <summary>True if the address is set only when none is configured yet.</summary>
     public bool IsDefault { get; init; }
 
-    /// <summary>The member that is told the address.</summary>
+    /// <summary>The library member that receives the address.</summary>
     public required ClientApi Api { get; init; }
 }
 
-/// <summary>The APIs that take an endpoint and connect to it.</summary>
+/// <summary>Finds the operations that pass an address to an API that connects to it.</summary>
 internal static class EndpointSinks
 {
-    /// <summary>Several rules ask about the same operation; the way back to its address is the expensive part.</summary>
+    /// <summary>Caches sinks, because several rules query the same operation and tracing its address is expensive.</summary>
     private static readonly ConditionalWeakTable<IOperation, EndpointSink> Known = new();
 
-    /// <summary>The sink that the operation is, with the address that reaches it; null for any other operation.</summary>
+    /// <summary>Returns the sink for the operation, or null if the operation does not pass an address to a client.</summary>
     public static EndpointSink? SinkOfOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation switch
         {
@@ -52,7 +52,7 @@ internal static class EndpointSinks
             _ => null,
         };
 
-    /// <summary>All sinks of the files, in their order: names first, then symbols only where a name fits.</summary>
+    /// <summary>Returns all sinks in the files, in source order. Only syntax with a matching name is bound.</summary>
     public static IReadOnlyList<EndpointSink> Extract(
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,
@@ -116,7 +116,10 @@ internal static class EndpointSinks
         return null;
     }
 
-    /// <summary>What the member is told by a parameter; a property of settings names a setting, and the name of a connection string no host.</summary>
+    /// <summary>
+    /// Returns the argument that holds the address, or null. Settings properties and connection string names are ignored because
+    /// they do not specify a host.
+    /// </summary>
     private static IOperation? Value(ClientApi api, ImmutableArray<IArgumentOperation> arguments)
     {
         foreach (var carrier in api.IsNamed || api.Server == Server.FileShare ? [] : api.Address.Parameters)

@@ -1,9 +1,12 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Tells whether the retrying strategies of EF Core repeat what fails because its connection is lost.</summary>
+/// <summary>Determines whether an EF Core execution strategy retries commands that fail on a lost connection.</summary>
 internal static class LostConnections
 {
-    /// <summary>True for a call of <c>EnableRetryOnFailure</c> that repeats other errors only; false where its list of errors cannot be seen.</summary>
+    /// <summary>
+    /// Returns true if the <c>EnableRetryOnFailure</c> call retries only other errors. Returns false if its error list is
+    /// unknown.
+    /// </summary>
     public static bool AreLeftOut(IInvocationOperation enable, Server server) =>
         server.Driver?.UnlistedLoss is { } number
         && (

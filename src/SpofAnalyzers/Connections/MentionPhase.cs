@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>When code uses a connection that it is handed by type, from the places that write the type.</summary>
+/// <summary>Infers when an injected connection is used from the locations that reference its type.</summary>
 internal static class MentionPhase
 {
     /// <summary>
-    /// Background when the program and the projects it references write the type in hosted services only; null when they write it
-    /// elsewhere too, or when other programs may. What the start resolves is no use while the program runs.
+    /// Returns <see cref="UsePhase.Background"/> if only the program's hosted services reference the type. Returns null if other
+    /// code references it or other programs may. Services resolved during startup are ignored.
     /// </summary>
     public static UsePhase? PhaseFromMentions(
         IOperation operation,
@@ -14,11 +14,15 @@ internal static class MentionPhase
         CancellationToken cancellationToken
     )
     {
-        var names =
-            contextType is not null ? [contextType.Name]
-            : (operation as IInvocationOperation)?.TargetMethod is { } method
-                ? context.Options.Models.Connection(method)?.Library.UsedThrough ?? []
-            : [];
+        string[] names = [];
+        if (contextType is not null)
+        {
+            names = [contextType.Name];
+        }
+        else if (operation is IInvocationOperation { TargetMethod: { } method })
+        {
+            names = context.Options.Models.Connection(method)?.Library.UsedThrough ?? [];
+        }
         if (names.Length == 0 || context.Compilation.Options.OutputKind == OutputKind.DynamicallyLinkedLibrary)
         {
             return null;
@@ -46,7 +50,7 @@ internal static class MentionPhase
         return isUsed ? UsePhase.Background : null;
     }
 
-    /// <summary>Without the declaration of the type itself and what registers it.</summary>
+    /// <summary>Returns the references to the types, except in their own declarations and in registrations.</summary>
     private static IEnumerable<SimpleNameSyntax> Mentions(string[] names, SyntaxTree tree, CancellationToken cancellationToken) =>
         names
             .SelectMany(n => NameMentions.MentionsOfName(n, tree, cancellationToken))

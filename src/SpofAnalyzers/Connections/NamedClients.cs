@@ -1,9 +1,12 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>The address that the clients in <see cref="LibraryModels"/> are given where their calls are not bound.</summary>
+/// <summary>Resolves the address of a <see cref="LibraryModels"/> client whose call does not bind to a symbol.</summary>
 internal sealed class NamedClients(NameMatch match, FactContext context, CancellationToken cancellationToken)
 {
-    /// <summary>Null for settings without an address, and for a client that is given settings which are a connection of their own.</summary>
+    /// <summary>
+    /// Returns the address of an object creation. Returns null for settings without an address, and for a client whose settings
+    /// count as a separate connection.
+    /// </summary>
     public AddressFact? Created(BaseObjectCreationExpressionSyntax creation, ClientApi api)
     {
         if (api.Server.AmazonName is not null)
@@ -38,12 +41,15 @@ internal sealed class NamedClients(NameMatch match, FactContext context, Cancell
         }
 
         var address = given is null ? null : Resolve(given);
-        return address is { Source: not AddressSource.Unknown } ? address
-            : IsSettingsMade(api, creation) ? null
-            : address ?? ClientConnections.NotTold(api, creation.GetLocation());
+        if (address is { Source: not AddressSource.Unknown })
+        {
+            return address;
+        }
+
+        return IsSettingsMade(api, creation) ? null : address ?? ClientConnections.NotTold(api, creation.GetLocation());
     }
 
-    /// <summary>Null when the type argument or the arguments say that something else is meant.</summary>
+    /// <summary>Returns the address of a call, or null if its type argument or arguments do not match the API.</summary>
     public AddressFact? Called(InvocationExpressionSyntax call, ClientApi api)
     {
         if (api.TypeArgument is { } type)
@@ -62,16 +68,20 @@ internal sealed class NamedClients(NameMatch match, FactContext context, Cancell
             && ConfigurationReads.IsConfiguration(known)
         )
         {
-            return
-                match.Operation(first) is { } operation
-                && ValueFlow.GetSection(operation, context, cancellationToken) is { Length: > 0 } section
-                ? new()
-                {
-                    Source = AddressSource.ConfigurationKey,
-                    Key = section,
-                    Location = first.GetLocation(),
-                }
-                : null;
+            if (
+                match.Operation(first) is not { } operation
+                || ValueFlow.GetSection(operation, context, cancellationToken) is not { Length: > 0 } section
+            )
+            {
+                return null;
+            }
+
+            return new()
+            {
+                Source = AddressSource.ConfigurationKey,
+                Key = section,
+                Location = first.GetLocation(),
+            };
         }
 
         var given = Given(call.ArgumentList, api);
@@ -83,19 +93,23 @@ internal sealed class NamedClients(NameMatch match, FactContext context, Cancell
         return given is null ? null : Resolve(given);
     }
 
-    /// <summary>The argument with the name of a carrier, or the first one where it may be a text.</summary>
+    /// <summary>Returns the argument named after an address parameter, or else the first one if it may be a string.</summary>
     private ExpressionSyntax? Given(ArgumentListSyntax? arguments, ClientApi api)
     {
         var named = arguments?.Arguments.FirstOrDefault(a =>
             a.NameColon is { } name && api.Address.Parameters.Contains(name.Name.Identifier.ValueText)
         );
-        return named is not null ? named.Expression
-            : arguments?.Arguments.FirstOrDefault() is { NameColon: null, Expression: var first } && match.MayBeText(first)
-                ? first
+        if (named is not null)
+        {
+            return named.Expression;
+        }
+
+        return arguments?.Arguments.FirstOrDefault() is { NameColon: null, Expression: var first } && match.MayBeText(first)
+            ? first
             : null;
     }
 
-    /// <summary>True when the file creates other settings of the technology, which then have the address.</summary>
+    /// <summary>Returns true if the file creates another object of the same library, which then holds the address.</summary>
     private bool IsSettingsMade(ClientApi api, SyntaxNode place) =>
         context.Options.Models.ConnectingTypes.Any(t =>
             t != api.Name

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Connections;
 
 /// <summary>
-/// Connections of calls that are not bound to a symbol, because their package, a type around them or code beside them is missing. The fact says
-/// where and with what, not when it is needed, which only bound code shows.
+/// Recognizes connections by name in calls that do not bind because a package, a type or nearby code is missing. The facts have a
+/// location and an address, but no analyzed phase, which requires bound code.
 /// </summary>
 internal sealed class NamedConnections(
     NameMatch match,
@@ -15,7 +15,7 @@ internal sealed class NamedConnections(
 
     private readonly NamedClients _clients = new(match, context, cancellationToken);
 
-    /// <summary>Null when names, imports and arguments do not show a connection.</summary>
+    /// <summary>Returns the connection, or null if the names, using directives and arguments do not indicate one.</summary>
     public ConnectionFact? ConnectionFromName(SyntaxNode node)
     {
         if (match.Operation(node) is not { } operation || Made(node) is not var (api, address))
@@ -25,6 +25,8 @@ internal sealed class NamedConnections(
 
         var contextType = ContextOf(operation, node);
         var setup = new ClientSetup(api, node, contextType, context.Options.Models, cancellationToken);
+        var hasDefaults = api is { IsNamed: true, Library.Defaults: { } defaults } && defaults.HoldIn(context, cancellationToken);
+        var limits = hasDefaults ? ConnectionLimits.None with { Defaults = api.Library.Defaults } : ConnectionLimits.None;
         var fact = new ConnectionFact
         {
             Server = api.Server,
@@ -35,42 +37,55 @@ internal sealed class NamedConnections(
             Location = operation.NameLocation(),
             Phase = api.Library.IsNeededAtStart ? UsePhase.Request | UsePhase.Startup : UsePhase.Request,
             FailsStart = api.Library.IsNeededAtStart,
-            Limits =
-                api is { IsNamed: true, Library.Defaults: { } defaults } && defaults.HoldIn(context, cancellationToken)
-                    ? ConnectionLimits.None with
-                    {
-                        Defaults = defaults,
-                    }
-                    : ConnectionLimits.None,
+            Limits = limits,
             Options = [.. setup.Options, .. ConnectionSettings.Written(node)],
             Sections = setup.SectionsFor(address),
-            FailsCaller =
-                api.Library.IsSpared ? false
-                : api.Library.Calls is { } calls && api.IsCarried
-                    ? ConnectionFailure.ToleratesLoss(calls, context, cancellationToken)
-                : null,
+            FailsCaller = IsCallerFailedByOutage(api),
             IsDevelopmentOnly = DevelopmentOnly.Covers(operation),
             IsMatchedByName = true,
         };
         return contextType is null ? uses.Complete(fact, node) : fact;
     }
 
-    /// <summary>True for what is understood and makes no connection: a client whose settings have the address, and a call on one that is made elsewhere.</summary>
-    public bool Means(SyntaxNode node) =>
-        node is BaseObjectCreationExpressionSyntax creation
-            ? Constructor(creation) is { IsCarried: true }
-                || (
-                    TreeNames.TypeOf(creation) is { } type
-                    && TreeNames.NameOf(type) is { } name
-                    && context
-                        .Options.Models.ConnectingMethods.SelectMany(context.Options.Models.MethodsNamed)
-                        .Any(a => a.Receivers.Contains(name) && match.Names(a.Library.Packages, a.Library.Namespaces, node))
-                )
-            : context.Options.Models.Libraries.Any(l =>
+    /// <summary>
+    /// Returns true for known library code that creates no connection: a client whose settings hold the address, or a call on a
+    /// client that is created elsewhere.
+    /// </summary>
+    public bool Means(SyntaxNode node)
+    {
+        var models = context.Options.Models;
+        if (node is not BaseObjectCreationExpressionSyntax creation)
+        {
+            return models.Libraries.Any(l =>
                 l.Calls is { } calls
                 && calls.Names.Contains(TreeNames.NameOf((InvocationExpressionSyntax)node))
                 && match.Names(l.Packages, l.Namespaces, node)
             );
+        }
+
+        if (Constructor(creation) is { IsCarried: true })
+        {
+            return true;
+        }
+
+        return TreeNames.TypeOf(creation) is { } type
+            && TreeNames.NameOf(type) is { } name
+            && models
+                .ConnectingMethods.SelectMany(models.MethodsNamed)
+                .Any(a => a.Receivers.Contains(name) && match.Names(a.Library.Packages, a.Library.Namespaces, node));
+    }
+
+    private bool? IsCallerFailedByOutage(ClientApi api)
+    {
+        if (api.Library.IsSpared)
+        {
+            return false;
+        }
+
+        return api.Library.Calls is { } calls && api.IsCarried
+            ? ConnectionFailure.ToleratesLoss(calls, context, cancellationToken)
+            : null;
+    }
 
     private (ClientApi Api, AddressFact Address)? Made(SyntaxNode node) =>
         node switch
@@ -150,7 +165,10 @@ internal sealed class NamedConnections(
             && (receiver != RabbitTransport || ConfiguresRabbit(call));
     }
 
-    /// <summary>MassTransit calls the host of every transport <c>Host</c>: the lambda, or the parameter, says which one it is.</summary>
+    /// <summary>
+    /// Returns true if the receiver type or an enclosing call selects RabbitMQ. All MassTransit transports have a <c>Host</c>
+    /// method.
+    /// </summary>
     private bool ConfiguresRabbit(InvocationExpressionSyntax call) =>
         NameMatch.Receiver(call) is { } receiver
         && (
@@ -177,7 +195,7 @@ internal sealed class NamedConnections(
 
         if (api.IsNamed)
         {
-            // Some take the key of the service before the name.
+            // Some keyed overloads take the service key before the connection name.
             var second =
                 api.Name.StartsWith("AddKeyed", StringComparison.Ordinal)
                 && call.ArgumentList.Arguments is [_, { NameColon: null } given, ..]
@@ -195,7 +213,7 @@ internal sealed class NamedConnections(
         return IsConnectionText(address, api) ? address : null;
     }
 
-    /// <summary>Two members of one name, of which one takes a connection string and one the name of one, are told apart by a constant.</summary>
+    /// <summary>Returns false for a constant that is a connection name, which selects a different overload.</summary>
     private static bool IsConnectionText(AddressFact address, ClientApi api) =>
         !api.Server.IsRelational
         || address is not { Source: AddressSource.Literal or AddressSource.ServiceDiscovery, Text: { } text }
@@ -211,7 +229,10 @@ internal sealed class NamedConnections(
 
     private AddressFact Resolve(ExpressionSyntax value) => NamedAddress.AddressFromName(value, match, context, cancellationToken);
 
-    /// <summary>The DbContext that is configured: bound, or as <c>AddDbContext&lt;T&gt;</c> around the call is written.</summary>
+    /// <summary>
+    /// Returns the name of the configured <c>DbContext</c> from its symbol or from an enclosing <c>AddDbContext&lt;T&gt;</c>
+    /// call.
+    /// </summary>
     private string? ContextOf(IOperation operation, SyntaxNode node) =>
         ConnectionNames.ContextType(operation, context)?.Name
         ?? node.AncestorsAndSelf()

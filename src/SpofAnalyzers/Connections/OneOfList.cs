@@ -1,15 +1,15 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>A list of endpoints that is known and has one entry.</summary>
-/// <param name="Endpoint">The entry.</param>
-/// <param name="Value">The constant, or the read of the configuration.</param>
-/// <param name="Places">Where configuration files say so.</param>
-/// <param name="Key">The key, where configuration says so.</param>
+/// <summary>Represents an endpoint list that is known to have exactly one entry.</summary>
+/// <param name="Endpoint">The only entry.</param>
+/// <param name="Value">The location of the constant or of the configuration read.</param>
+/// <param name="Places">The locations of the value in configuration files.</param>
+/// <param name="Key">The configuration key, or null for a constant.</param>
 internal sealed record OneOfList(ParsedEndpoint Endpoint, Location Value, ImmutableArray<Location> Places, string? Key)
 {
     public string Host => Endpoint.Host;
 
-    /// <summary>Reads an array with one element, or a text that a client splits into a list; null when it is unknown or longer.</summary>
+    /// <summary>Reads an array or a delimited string of endpoints. Returns null if it is unknown or has more than one.</summary>
     public static OneOfList? Read(
         IOperation value,
         ConnectionProvider provider,
@@ -31,7 +31,9 @@ internal sealed record OneOfList(ParsedEndpoint Endpoint, Location Value, Immuta
         return core.Type is IArrayTypeSymbol ? null : OfText(value, provider, context, cancellationToken);
     }
 
-    /// <summary>True for a host that stands for no set of machines, as far as its name shows: neither a service name of the platform nor a managed service.</summary>
+    /// <summary>
+    /// Returns true if the host name suggests one machine, that is, neither a platform service name nor a managed service.
+    /// </summary>
     public static bool IsOneMachine(string host, FactContext context) =>
         HostClassifier.Classify(host, context.Options.Hosts).Class
             is HostClass.PrivateIp

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Connections of RabbitMQ.Client: one fact per connection factory, with the hosts it is given when it connects.</summary>
+/// <summary>Finds RabbitMQ.Client connections: one per connection factory, with the hosts that it connects to.</summary>
 internal static class RabbitConnections
 {
     public static MadeConnection Made(
@@ -35,7 +35,10 @@ internal static class RabbitConnections
             : ValueFlow.ResolveAddress(value, context, cancellationToken);
     }
 
-    /// <summary>Hosts passed to <c>CreateConnection</c>: a list of names or endpoints, or <c>AmqpTcpEndpoint.ParseMultiple(text)</c>.</summary>
+    /// <summary>
+    /// Resolves the hosts passed to <c>CreateConnection</c>: a list of names or endpoints, or
+    /// <c>AmqpTcpEndpoint.ParseMultiple(text)</c>. Returns null if none are passed.
+    /// </summary>
     private static AddressFact? Hosts(
         IInvocationOperation? connect,
         List<string> options,

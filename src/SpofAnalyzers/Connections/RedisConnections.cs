@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Connections of StackExchange.Redis: multiplexers, distributed and output cache, SignalR backplane.</summary>
+/// <summary>Finds StackExchange.Redis connections: multiplexers, distributed and output caches, SignalR backplanes.</summary>
 internal static class RedisConnections
 {
     public static MadeConnection? Made(
@@ -42,8 +42,8 @@ internal static class RedisConnections
     }
 
     /// <summary>
-    /// <c>o => o.Configuration = text</c>, <c>o => o.ConfigurationOptions = options</c>; null when the lambda only adds to what is given
-    /// elsewhere, or uses a multiplexer that is a fact of its own.
+    /// Resolves <c>o => o.Configuration = text</c> and <c>o => o.ConfigurationOptions = options</c>. Returns null if the lambda
+    /// only extends settings made elsewhere, or uses a multiplexer that counts as a separate connection.
     /// </summary>
     private static AddressFact? OfLambda(
         IAnonymousFunctionOperation lambda,
@@ -70,7 +70,10 @@ internal static class RedisConnections
         return EndPoints(settings, options, context, cancellationToken);
     }
 
-    /// <summary>Run with StackExchange.Redis 3.4.35: a group turns to its next member after some seconds, which has the data only where Redis copies it.</summary>
+    /// <summary>
+    /// Resolves the addresses of a connection group. Tested with StackExchange.Redis 3.4.35: a group fails over to its next
+    /// member after a few seconds, and that member has the data only if Redis replicates it.
+    /// </summary>
     private static AddressFact OfGroup(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var members = call.Root()
@@ -87,7 +90,7 @@ internal static class RedisConnections
             : AddressFact.Unknown("each member of the group has its own address", call.Syntax.GetLocation());
     }
 
-    /// <summary>A <c>ConfigurationOptions</c>: parsed from text, or with its end points set one by one.</summary>
+    /// <summary>Resolves a <c>ConfigurationOptions</c> that is parsed from a string or has endpoints added to it.</summary>
     private static AddressFact OfOptions(
         IOperation value,
         List<string> options,

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>The contexts of EF Core whose registration in this compilation enables retries.</summary>
+/// <summary>Finds the EF Core <c>DbContext</c> types whose registration in this compilation enables retries.</summary>
 internal sealed class RetryingContexts
 {
     private readonly Dictionary<INamedTypeSymbol, ImmutableArray<Location>> _places = new(SymbolEqualityComparer.Default);
@@ -43,15 +43,18 @@ internal sealed class RetryingContexts
     public static RetryingContexts ContextsInCompilation(FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c => new RetryingContexts(c, cancellationToken));
 
-    /// <summary>Null when nothing shows that the context retries; true when it always does and the project has no other.</summary>
+    /// <summary>
+    /// Returns true if the type always retries and is the project's only <c>DbContext</c>, false if it may retry, and null if no
+    /// code enables retries for it.
+    /// </summary>
     public bool? IsCertain(INamedTypeSymbol type) =>
         _places.ContainsKey(type) ? _hasOneContext && !_conditional.Contains(type) : null;
 
-    /// <summary>Where the retries are enabled.</summary>
+    /// <summary>Returns the locations of the calls that enable retries for the type.</summary>
     public ImmutableArray<Location> PlacesOf(INamedTypeSymbol type) =>
         _places.TryGetValue(type, out var places) ? places : ImmutableArray<Location>.Empty;
 
-    /// <summary>The provider call that the options belong to; the call itself where the provider retries by default.</summary>
+    /// <summary>Returns the enclosing provider call, or the call itself if the provider retries by default.</summary>
     private static IInvocationOperation? Registration(IInvocationOperation operation, LibraryModels models) =>
         operation
             .Ancestors()

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Connections;
 
-/// <summary>The hosts that a configuration file tells the program to call.</summary>
+/// <summary>Finds the hosts that a configuration file directs the program to call.</summary>
 internal static class SettingsHosts
 {
-    /// <summary>Last words of keys whose address is the program's own, as others see it.</summary>
+    /// <summary>Words in the last key segment that indicate the program's own public address.</summary>
     private static readonly HashSet<string> OwnAddress = new(StringComparer.Ordinal)
     {
         "self",
@@ -22,7 +22,7 @@ internal static class SettingsHosts
         "redirect",
     };
 
-    /// <summary>Words of keys that list who may call, or where the program listens.</summary>
+    /// <summary>Words in keys that list allowed callers or the addresses that the program listens on.</summary>
     private static readonly HashSet<string> NotCalled = new(StringComparer.Ordinal)
     {
         "allowed",
@@ -39,7 +39,7 @@ internal static class SettingsHosts
         "swagger",
     };
 
-    /// <summary>Words that say that there is an alternative, here or in a neighbouring key.</summary>
+    /// <summary>Words that indicate an alternative host in the same key or a sibling key.</summary>
     private static readonly string[] AlternativeWords =
     [
         "secondary",
@@ -54,9 +54,9 @@ internal static class SettingsHosts
         "alternative",
     ];
 
-    /// <summary>Values that name exactly one host without any alternative, and that hold in at least one environment that counts.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="context">Configuration and options.</param>
+    /// <summary>Returns the values that name one host without an alternative and apply in an analyzed environment.</summary>
+    /// <param name="path">The path of the configuration file.</param>
+    /// <param name="context">The context that provides the configuration and options.</param>
     public static IEnumerable<(string Key, ConfigurationValue Value, string Host)> Single(string path, FactContext context)
     {
         var values = context.Configuration.ValuesOf(path).ToArray();
@@ -104,8 +104,8 @@ internal static class SettingsHosts
     }
 
     /// <summary>
-    /// An item of a list with several, a key beside others that differ from it in a number only, and keys that speak of a second place: the client
-    /// is told more than one.
+    /// Returns true if more than one host is configured: a sibling key differs only in a number, as list items do, or a key in
+    /// the section contains one of the <see cref="AlternativeWords"/>.
     /// </summary>
     private static bool HasAlternative(string key, IReadOnlyList<(string Key, ConfigurationValue Value)> values)
     {
@@ -136,6 +136,5 @@ internal static class SettingsHosts
 
     private static string Parent(string key) => key.Substring(0, key.LastIndexOf(':') + 1);
 
-    /// <summary>The key with its numbers left out.</summary>
     private static string Shape(string key) => new([.. key.Where(c => !char.IsDigit(c)).Select(char.ToLowerInvariant)]);
 }

@@ -2,7 +2,7 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Connections;
 
-/// <summary>What the start of the host uses of connections that are made lazily: migrations and resolved multiplexers.</summary>
+/// <summary>Finds startup code that opens lazy connections: database migrations and resolved Redis multiplexers.</summary>
 internal sealed class StartupUses
 {
     private readonly HashSet<ITypeSymbol> _migrated = new(SymbolsAcross.Comparer!);
@@ -40,7 +40,7 @@ internal sealed class StartupUses
     public static StartupUses UsesInCompilation(FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c => new StartupUses(c, cancellationToken));
 
-    /// <summary>True when the start migrates or creates the database of that context, outside of development.</summary>
+    /// <summary>Returns true if startup migrates or creates the context's database outside of development.</summary>
     public bool Migrates(ITypeSymbol contextType) => _migrated.Contains(contextType);
 
     private static IInvocationOperation? AtStart(FactContext context, SyntaxNode node, CancellationToken cancellationToken) =>
@@ -51,7 +51,7 @@ internal sealed class StartupUses
             ? call
             : null;
 
-    /// <summary>The context of <c>db.Database.Migrate()</c>.</summary>
+    /// <summary>Returns the type of <c>db</c> in <c>db.Database.Migrate()</c>, or null.</summary>
     private static ITypeSymbol? ContextOf(IInvocationOperation migration)
     {
         var database = migration.Instance ?? migration.Arguments.FirstOrDefault()?.Value;

@@ -1,8 +1,9 @@
 namespace SpofAnalyzers.Connections;
 
 /// <summary>
-/// What runs inside execution strategies of EF Core, by name: what the blocks given to them call, and what that calls. Another method of
-/// the same name counts too, so it serves to stay silent. A method that hands its own delegate to a strategy is a strategy to those who call it.
+/// Finds the code that may run inside EF Core execution strategies. Methods are matched transitively by name, so the result is an
+/// over-approximation that is suitable only for suppressing findings. A method that passes its delegate parameter to a strategy
+/// is treated as a strategy too.
 /// </summary>
 internal sealed class StrategyBlocks
 {
@@ -10,10 +11,10 @@ internal sealed class StrategyBlocks
 
     private readonly HashSet<string> _names = new(StringComparer.Ordinal);
 
-    /// <summary>Methods that run what they are given inside a strategy.</summary>
+    /// <summary>The names of the methods that run their delegate parameter inside a strategy.</summary>
     private readonly HashSet<string> _wrappers = new(StringComparer.Ordinal);
 
-    /// <summary>True when a block calls code that it is given, which may be anything.</summary>
+    /// <summary>True if a strategy runs a delegate that cannot be traced, so any code may run inside it.</summary>
     private bool _isOpen;
 
     private StrategyBlocks(FactContext context, CancellationToken cancellationToken)
@@ -37,7 +38,7 @@ internal sealed class StrategyBlocks
     public static StrategyBlocks BlocksInCompilation(FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c => new StrategyBlocks(c, cancellationToken));
 
-    /// <summary>True when the operation stands in a block that a strategy runs, or in a method that such a block may lead to.</summary>
+    /// <summary>Returns true if the operation is in a strategy's lambda, or in a method that such a lambda may call.</summary>
     public bool MayContain(IOperation operation)
     {
         if (
@@ -84,23 +85,32 @@ internal sealed class StrategyBlocks
             select operation,
         ];
 
-    /// <summary>What an argument runs that is not written there: a delegate that comes from elsewhere, or those that a block calls.</summary>
+    /// <summary>
+    /// Returns the delegates that an argument runs but does not define: the argument itself, or the delegates its lambda invokes.
+    /// </summary>
     private static IEnumerable<IOperation> Delegates(IOperation argument)
     {
         var given = argument.Core();
-        return
+        var isIndirectDelegate =
             given.Type?.TypeKind == TypeKind.Delegate
             && given is not IDelegateCreationOperation { Target: IMethodReferenceOperation or IAnonymousFunctionOperation }
-            && given.ConstantValue is not { HasValue: true, Value: null }
-            ? [given]
-            : argument
-                .Descendants()
-                .OfType<IInvocationOperation>()
-                .Where(c => c.TargetMethod.MethodKind == MethodKind.DelegateInvoke)
-                .Select(c => c.Instance!.Core());
+            && given.ConstantValue is not { HasValue: true, Value: null };
+        if (isIndirectDelegate)
+        {
+            return [given];
+        }
+
+        return argument
+            .Descendants()
+            .OfType<IInvocationOperation>()
+            .Where(c => c.TargetMethod.MethodKind == MethodKind.DelegateInvoke)
+            .Select(c => c.Instance!.Core());
     }
 
-    /// <summary>The method of this project whose parameters the delegates are; null where they may be anything, or a library calls the method.</summary>
+    /// <summary>
+    /// Returns the name of the method that has all the delegates as parameters. Returns null if there is no such method, or if a
+    /// library may call it.
+    /// </summary>
     private static string? WrapperOf(IEnumerable<IOperation> delegates)
     {
         var owners = delegates
@@ -116,7 +126,7 @@ internal sealed class StrategyBlocks
             : null;
     }
 
-    /// <summary>If the call passes on a delegate parameter of its method, records that method as a wrapper and returns its calls.</summary>
+    /// <summary>Records the enclosing method as a wrapper if the call forwards its delegate, and returns its calls.</summary>
     private List<IInvocationOperation> FindWrapperCalls(
         IInvocationOperation run,
         FactContext context,

@@ -2,10 +2,10 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Connections;
 
-/// <summary>Tells whether code writes a type to get hold of a client or connection, and not only to declare or register it.</summary>
+/// <summary>Determines whether code references a type to obtain a client, not only to declare or register it.</summary>
 internal static class TypeMentions
 {
-    /// <summary>True when one of the files writes one of the types to get hold of the client.</summary>
+    /// <summary>Returns true if any of the files references one of the types to obtain the client.</summary>
     public static bool Exist(
         IReadOnlyCollection<string> types,
         IEnumerable<SyntaxTree> trees,
@@ -16,7 +16,7 @@ internal static class TypeMentions
             types.Any(type => NameMentions.MentionsOfName(type, tree, cancellationToken).Any(m => !IsOwn(m, types)))
         );
 
-    /// <summary>Inside the declaration of one of the types, or a type argument of what registers clients.</summary>
+    /// <summary>Returns true if the reference is in the type's own declaration or in a client registration.</summary>
     private static bool IsOwn(SimpleNameSyntax mention, IReadOnlyCollection<string> types)
     {
         if (

@@ -1,14 +1,14 @@
 namespace SpofAnalyzers.Connections;
 
 /// <summary>
-/// Finds classes of a program that nothing constructs, registers or names. A class that a framework may find by itself (by what it
-/// derives from or implements, by an attribute, by its name) is none of them, nor is one whose members are called without its name.
+/// Finds the classes of a program that nothing constructs, registers or references. Excludes classes that a framework may
+/// discover by base type, interface, attribute or name, and classes whose members can be called without naming the class.
 /// </summary>
 internal sealed class UnusedTypes(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
 {
     private readonly Dictionary<INamedTypeSymbol, bool> _known = new(SymbolEqualityComparer.Default);
 
-    /// <summary>Name of the class around the node when nothing uses it; null for all others.</summary>
+    /// <summary>Returns the name of the class that contains the node if that class is unused; otherwise, null.</summary>
     public string? Around(SyntaxNode node)
     {
         if (

@@ -3,22 +3,25 @@ using SpofAnalyzers.Connections;
 
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Converts the clients and connections of the facts to the dependencies of the call graph.</summary>
+/// <summary>Converts client and connection facts to call-graph dependencies.</summary>
 internal static class DeclaredDependencies
 {
     private const string ContextOptions = "DbContextOptionsBuilder";
 
-    /// <summary>Describes an HTTP or gRPC client with those of its calls that go to one address.</summary>
-    public static RemoteDependency FromClient(string id, ClientFact client, IReadOnlyList<CallSite> calls) =>
-        new(id, client.IsGrpc ? Server.Grpc : Server.Http, client.Registration ?? client.Location)
+    /// <summary>Creates the dependency for an HTTP or gRPC client and its calls to one address.</summary>
+    public static RemoteDependency FromClient(string id, ClientFact client, IReadOnlyList<CallSite> calls)
+    {
+        var server = client.IsGrpc ? Server.Grpc : Server.Http;
+        return new(id, server, client.Registration ?? client.Location)
         {
             TypeNames = client.TypeNames,
             Calls = [.. calls.Select(call => call.Location)],
             HasLibraryTypes = client.Kind == ClientKind.Library,
             Exceptions = calls.Any(call => call.Failure == Resilience.Failure.Wrapped) ? ["Refit.ApiRequestException"] : [],
         };
+    }
 
-    /// <summary>Describes a connection to a database, cache or broker.</summary>
+    /// <summary>Creates the dependency for a connection to a database, cache or broker.</summary>
     public static RemoteDependency FromConnection(string id, ConnectionFact connection)
     {
         var place = connection.Registration ?? connection.Location;

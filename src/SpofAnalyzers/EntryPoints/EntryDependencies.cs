@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Turns the outages of an entry point into its dependencies.</summary>
+/// <summary>Derives the dependencies of an entry point from the outages that affect it.</summary>
 internal static class EntryDependencies
 {
     private const int MaxConjunctions = 16;
 
-    /// <summary>Returns null for a candidate that turns out to do no work of its own.</summary>
+    /// <summary>Returns the dependencies of the entry point, or null if it turns out to do no work of its own.</summary>
     public static EntryResult? Collect(Entry entry, ExceptionFlow flow)
     {
         var host = entry.Scope.Graph.HostCondition;
@@ -83,27 +83,35 @@ internal static class EntryDependencies
 
     private static Finding Classify(Entry entry, Outage outage, OutageDetails details)
     {
-        var isWorker = entry.Category is EntryCategory.Background or EntryCategory.Job or EntryCategory.Consumer;
-        var (need, reason) = outage switch
-        {
-            { IsFailure: true } => (Need.Hard, null),
-            _ when outage.Effect == Outage.Abandoned && (isWorker || outage.Limit == Need.Unknown) => (Need.Hard, null),
-            _ when outage.Effect == Value.False => (Need.Unknown, "a handler returns false, which can report a failure"),
-            _ when entry.Category == EntryCategory.Startup && outage.Effect is Constant { Content: int and not 0 } => (
-                Need.Hard,
-                null
-            ),
-            _ => (Need.Soft, (string?)ExceptionFlow.HandledReason),
-        };
+        var (need, reason) = GetStrength(entry, outage);
         return outage.Limit <= need && outage.Limit != Need.Hard
             ? new(outage.Dependency!, outage.Route, outage.Limit, details)
             : new(outage.Dependency!, outage.Route, need, details with { Reason = reason });
     }
 
-    /// <summary>Lists the needs for one dependency, strongest first. A weaker one is left out if the stronger ones cover its settings.</summary>
+    private static (Need Strength, string? Reason) GetStrength(Entry entry, Outage outage)
+    {
+        var isWorker = entry.Category is EntryCategory.Background or EntryCategory.Job or EntryCategory.Consumer;
+        if (outage.IsFailure || (outage.Effect == Outage.Abandoned && (isWorker || outage.Limit == Need.Unknown)))
+        {
+            return (Need.Hard, null);
+        }
+
+        if (outage.Effect == Value.False)
+        {
+            return (Need.Unknown, "a handler returns false, which can report a failure");
+        }
+
+        var exitsWithError = entry.Category == EntryCategory.Startup && outage.Effect is Constant { Content: int and not 0 };
+        return exitsWithError ? (Need.Hard, null) : (Need.Soft, ExceptionFlow.HandledReason);
+    }
+
+    /// <summary>
+    /// Merges the candidates for one dependency, strongest first. Omits a candidate if stronger ones cover all its settings.
+    /// </summary>
     private static IEnumerable<EntryDependency> Merge(Entry entry, List<Finding> findings)
     {
-        // Alternatives that all have the need make it certain, so they are joined first.
+        // Join the conditions of equal strength first: together they may cover every case, which makes the dependency certain.
         var candidates = new List<Finding>();
         foreach (var group in findings.GroupBy(finding => finding.Need))
         {

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Calls application code the way a framework does: it creates the class and injects services into the method.</summary>
+/// <summary>Calls application code as a framework does: creates the class and injects services into the method.</summary>
 internal static class Handlers
 {
     /// <summary>Returns the declaration of a symbol.</summary>
@@ -43,7 +43,7 @@ internal static class Handlers
                     }
             );
 
-    /// <summary>Creates an object whose properties the framework can set.</summary>
+    /// <summary>Creates an instance of the type and marks it as escaped, because the framework can set its properties.</summary>
     public static Value Create(ClosedType type, CallScope scope, bool isWorker = false)
     {
         var value = type.IsConcrete ? scope.Graph.Services.Activate(type, scope) : scope.Graph.Services.Resolve(type, scope);
@@ -60,7 +60,7 @@ internal static class Handlers
     public static void Call(Value receiver, ClosedMethod method, CallScope scope) =>
         EnumerateResult(scope.CallMethod(receiver, method, (parameter, type) => Inject(parameter, type, scope)), scope);
 
-    /// <summary>Calls the methods of an object that have one of some names, with injected parameters.</summary>
+    /// <summary>Calls the object's methods that have any of the specified names, with injected parameters.</summary>
     public static void Call(Value receiver, CallScope scope, params IEnumerable<string> names)
     {
         foreach (var name in names)
@@ -90,7 +90,7 @@ internal static class Handlers
             return Value.Unknown;
         });
 
-    /// <summary>Evaluates a step that many entry points share, such as middleware, in a node of its own.</summary>
+    /// <summary>Evaluates a step that many entry points share, such as middleware, in a separate call-graph node.</summary>
     public static CallNode CreateStep(CallGraph graph, SyntaxNode location, Action<CallScope> run, bool isFilter = true)
     {
         var scope = graph.CreateScope(location) with { IsFilter = isFilter };
@@ -132,7 +132,7 @@ internal static class Handlers
         return isService ? services.Resolve(type, scope with { IsFilter = false }, key) : Value.Unknown;
     }
 
-    /// <summary>The serializer runs a query that a handler returns.</summary>
+    /// <summary>Models the serialization of a handler's result, which executes any deferred query that it contains.</summary>
     private static void EnumerateResult(Value result, CallScope scope) => scope.ForEach(result, static (option, inner) =>
         {
             Serialization.Write(option, inner);

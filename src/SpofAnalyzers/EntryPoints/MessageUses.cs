@@ -1,22 +1,22 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>A place where a program sends messages through a broker, or receives them.</summary>
-/// <param name="IsSent">True if it sends them.</param>
-/// <param name="Names">The queue, topic or message type, and the exchanges that the queue is bound to; empty if they are unknown.</param>
+/// <summary>Represents code that sends or receives messages through a broker.</summary>
+/// <param name="IsSent">True if the code sends messages; false if it receives them.</param>
+/// <param name="Names">The queue, topic or message type, and any exchanges bound to the queue. Empty if unknown.</param>
 /// <param name="Location">The call, or the base type of a consumer.</param>
 internal sealed record MessageFact(bool IsSent, IReadOnlyList<string> Names, SyntaxNode Location)
 {
-    /// <summary>The setting that holds the name; null if there is none.</summary>
+    /// <summary>The configuration key that holds the queue or topic name, or null.</summary>
     public string? Key { get; init; }
 }
 
-/// <summary>Finds the queues, topics and message types that an evaluated program names.</summary>
+/// <summary>Finds the queues, topics and message types that an evaluated program uses.</summary>
 internal static class MessageUses
 {
-    private const string QueueDeclare = nameof(QueueDeclare);
-    private const string QueueBind = nameof(QueueBind);
+    private const string QueueDeclare = "QueueDeclare";
+    private const string QueueBind = "QueueBind";
 
-    /// <summary>Returns the names of the methods whose calls have to be logged.</summary>
+    /// <summary>Returns the names of the messaging methods that the <see cref="CallLog"/> must record.</summary>
     public static IEnumerable<string> GetMethodNames(LibraryModels models) =>
         models
             .Libraries.SelectMany(library => library.Messages, (_, call) => call.Method)
@@ -37,7 +37,7 @@ internal static class MessageUses
                 .Any(tree => tree.GetRoot(cancellationToken).DescendantTokens().Any(token => words.Contains(token.ValueText)));
     }
 
-    /// <summary>Returns true if the program declares a RabbitMQ queue that ends with its consumer, which is the default.</summary>
+    /// <summary>Returns true if the program declares an exclusive or auto-delete RabbitMQ queue, which is the default.</summary>
     public static bool DeclaresTemporaryQueue(CallGraph graph) =>
         graph
             .Log.Find(WithAsync(QueueDeclare))

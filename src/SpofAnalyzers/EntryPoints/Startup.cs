@@ -1,11 +1,13 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Evaluates the code that configures the host: <c>Main</c>, startup classes, and modules that a framework calls.</summary>
+/// <summary>
+/// Evaluates the code that configures the host: <c>Main</c>, startup classes, and modules that a framework calls.
+/// </summary>
 internal sealed class Startup : IIntrinsic
 {
     private static readonly string[] StartupMethods = ["ConfigureServices", "ConfigureContainer", "Configure"];
 
-    /// <summary>A method that takes one of these configures the host.</summary>
+    /// <summary>The names of the parameter types that identify a method that configures the host.</summary>
     private static readonly HashSet<string> Builders =
     [
         "IServiceCollection",
@@ -23,7 +25,10 @@ internal sealed class Startup : IIntrinsic
         "ApplicationInitializationContext",
     ];
 
-    /// <summary>Fills the log and the container of a call graph. Returns the startup entry point; null for a library.</summary>
+    /// <summary>
+    /// Evaluates the startup code, which fills the graph's call log and service container. Returns the startup entry point, or
+    /// null for a library.
+    /// </summary>
     public static Entry? Evaluate(CallGraph graph)
     {
         graph.Intrinsics.Insert(0, new Startup());
@@ -76,7 +81,7 @@ internal sealed class Startup : IIntrinsic
 
         if (call is { Name: "SetAction" or "SetHandler", Callback: { } command })
         {
-            // One command of a command-line parser runs. Only the one that starts the host is the startup.
+            // A command-line parser runs only one command. Only the command that starts the host counts as startup.
             var variable = new ConditionVariable(VariableKind.Choice, "command", "it depends on the command-line arguments");
             scope
                 .When(Condition.Test(variable, $"{call.Syntax.SyntaxTree.FilePath}:{call.Syntax.SpanStart}"))
@@ -96,7 +101,7 @@ internal sealed class Startup : IIntrinsic
             ? LibraryCalls.CreateResult(origin with { Name = type.Name }, type, scope)
             : Value.Unknown;
 
-    /// <summary>Evaluates the configuration methods that a framework or reflection can call, although no evaluated code does.</summary>
+    /// <summary>Evaluates unreached configuration methods that a framework or reflection can call.</summary>
     private static void EvaluateModules(CallGraph graph, CallScope? main)
     {
         var hasHost = !graph.HostCondition.IsFalse;
@@ -139,7 +144,7 @@ internal sealed class Startup : IIntrinsic
     private static bool IsCalledByFramework(IMethodSymbol method, ClosedType type, bool hasHost, CallGraph graph)
     {
         if (
-            type.Name.EndsWith(nameof(Startup), StringComparison.Ordinal)
+            type.Name.EndsWith("Startup", StringComparison.Ordinal)
             && !type.Supertypes.Any(supertype => supertype.IsInterface)
             && !method.IsOverride
         )

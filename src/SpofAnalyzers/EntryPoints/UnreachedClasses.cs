@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.EntryPoints;
 
 /// <summary>
-/// Classes that no entry point reaches, but that a framework without a model can run, such as GraphQL resolvers. Each is an entry
-/// point of its own, so that its dependencies are not lost.
+/// Finds classes that no entry point reaches but that an unmodeled framework can run, such as GraphQL resolvers. Each becomes a
+/// separate entry point so that its dependencies are still reported.
 /// </summary>
 internal static class UnreachedClasses
 {
@@ -58,7 +58,10 @@ internal static class UnreachedClasses
         && !call.Name.StartsWith("Register", StringComparison.Ordinal)
         && call.Name is not (HttpClients.AddHttpClient or "UseMiddleware" or "UseStartup" or "Decorate");
 
-    /// <summary>A framework recognizes its classes by a base type or an attribute. Of a referenced library, a program can use a part.</summary>
+    /// <summary>
+    /// Returns true if a framework may discover the class by base type or attribute. Classes of referenced projects are excluded
+    /// because a program may use only part of a library.
+    /// </summary>
     private static bool IsDiscoverable(ClosedType type, CallGraph graph) =>
         SymbolEqualityComparer.Default.Equals(type.Symbol.ContainingAssembly, graph.Program.Compilations[0].Assembly)
         && (
@@ -68,7 +71,7 @@ internal static class UnreachedClasses
                 .Any(attribute => graph.Types.Close(attribute.AttributeClass, null) is { IsSource: false, IsSystem: false })
         );
 
-    /// <summary>Avoids binding the many classes, such as mappings, that cannot obtain a client.</summary>
+    /// <summary>Returns false if the class cannot obtain a client, which avoids binding classes such as mappings.</summary>
     private static bool MayUseServices(ClosedType type, CallGraph graph) =>
         type
             .Symbol.GetMembers()

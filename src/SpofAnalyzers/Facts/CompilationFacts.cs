@@ -4,35 +4,36 @@ using SpofAnalyzers.State;
 
 namespace SpofAnalyzers.Facts;
 
-/// <summary>Everything that one compilation says about what it depends on and holds.</summary>
+/// <summary>Represents the dependencies and the local state that were found in one compilation.</summary>
 internal sealed record CompilationFacts
 {
     public IReadOnlyList<ClientFact> Clients { get; init; } = [];
 
-    /// <summary>Names by which the code asks the factory for clients, whoever registers them.</summary>
+    /// <summary>The client names that the code requests from the client factory, wherever they are registered.</summary>
     public ClientNamesAsked NamesAsked { get; init; } = ClientNamesAsked.None;
 
     public IReadOnlyList<ConnectionFact> Connections { get; init; } = [];
 
     public IReadOnlyList<StateFact> State { get; init; } = [];
 
-    /// <summary>Addresses that reach an API which connects to them.</summary>
+    /// <summary>The addresses that are passed to APIs that connect to them.</summary>
     public IReadOnlyList<EndpointSink> Sinks { get; init; } = [];
 
-    /// <summary>First endpoint that a gateway answers itself; null for none, and for a program that forwards nothing.</summary>
+    /// <summary>The first endpoint that a gateway handles itself. Null if there is none or the program is no gateway.</summary>
     public Location? OwnEndpoint { get; init; }
 
-    /// <summary>True when the code ends some calls earlier than their clients do.</summary>
+    /// <summary>True if the code cancels some calls before their client's timeout expires.</summary>
     public bool HasOwnDeadlines { get; init; }
 
     /// <summary>True when some gRPC calls may have a deadline.</summary>
     public bool HasGrpcDeadlines { get; init; }
 
-    /// <summary>Calls that were looked at because of their name, and those of them that were bound to a symbol.</summary>
+    /// <summary>The number of calls that were examined because of their name.</summary>
     public int Candidates { get; init; }
 
+    /// <summary>The number of candidate calls that bind to a symbol.</summary>
     public int Bound { get; init; }
 
-    /// <summary>Calls that could not be bound and were taken for what their name says.</summary>
+    /// <summary>The number of candidate calls that do not bind and were recognized by name.</summary>
     public int MatchedByName { get; init; }
 }

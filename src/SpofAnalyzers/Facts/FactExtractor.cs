@@ -6,14 +6,14 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Facts;
 
 /// <summary>
-/// Finds the facts of a compilation on demand: names in the syntax first, then symbols and operations only where a name fits.
-/// The analyzers reach the same pieces from operation actions.
+/// Extracts the facts of a compilation on demand. It searches the syntax by name and binds only the matches. The analyzers use
+/// the same components from operation actions.
 /// </summary>
 internal static class FactExtractor
 {
-    /// <param name="context">The compilation and what is known about it.</param>
-    /// <param name="trees">Trees to look at; generated files are left out by the caller.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <param name="context">The compilation context.</param>
+    /// <param name="trees">The syntax trees to search. The caller excludes generated files.</param>
+    /// <param name="cancellationToken">The cancellation token.</param>
     public static CompilationFacts Extract(
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,

@@ -17,12 +17,12 @@ internal enum CallKind
     Subscription,
 }
 
-/// <summary>An evaluated argument.</summary>
-/// <param name="Value">Its value.</param>
-/// <param name="Position">The position of its parameter, not counting the receiver of an extension method.</param>
+/// <summary>Represents an evaluated argument of a call.</summary>
+/// <param name="Value">The abstract value of the argument.</param>
+/// <param name="Position">The position of the parameter, not counting the receiver of an extension method.</param>
 internal sealed record Argument(Value Value, int Position)
 {
-    /// <summary>The name of its parameter; null if the call is unbound and does not name it.</summary>
+    /// <summary>The name of the parameter, or null for a positional argument of an unbound call.</summary>
     public string? Name { get; init; }
 
     /// <summary>The static type of the expression, before implicit conversions.</summary>
@@ -61,7 +61,7 @@ internal sealed record Call(CallKind Kind, string Name, SyntaxNode Syntax)
     /// <summary>True for a call through <c>dynamic</c>.</summary>
     public bool IsDynamic { get; init; }
 
-    /// <summary>True if this is the origin of a callback's argument, as opposed to that of the call's result.</summary>
+    /// <summary>True if this call is recorded as the origin of a callback's argument, not of the call's result.</summary>
     public bool IsCallback { get; init; }
 
     /// <summary>False for a <c>base</c> call.</summary>
@@ -88,7 +88,7 @@ internal sealed record Call(CallKind Kind, string Name, SyntaxNode Syntax)
     /// <summary>The library call that the receiver comes from; null if there is none.</summary>
     public Call? Previous => (Receiver as Instance)?.Origin;
 
-    /// <summary>The name of the member in the source, which is where evidence points.</summary>
+    /// <summary>The syntax of the member name, which findings use as the location of the call.</summary>
     public SyntaxNode NameSyntax =>
         Syntax switch
         {
@@ -124,7 +124,9 @@ internal sealed record Call(CallKind Kind, string Name, SyntaxNode Syntax)
         }
     }
 
-    /// <summary>Returns the types that the call names: type arguments, <c>typeof</c> arguments and the classes of object arguments.</summary>
+    /// <summary>
+    /// Returns the types that the call names: type arguments, <c>typeof</c> arguments and the classes of object arguments.
+    /// </summary>
     public IEnumerable<ClosedType> GetNamedTypes() =>
         TypeArguments.Concat(
             Values.Select(value => (value as TypeValue)?.Type ?? (value as Instance)?.Type).OfType<ClosedType>()

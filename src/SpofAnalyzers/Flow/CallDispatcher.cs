@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Resolves the targets of a call: source bodies by virtual dispatch, and everything else by the library models.</summary>
+/// <summary>Resolves calls: to source methods by virtual dispatch, and to all other methods by library models.</summary>
 internal sealed class CallDispatcher(CallGraph graph)
 {
     public const string UnknownClassReason = "the implementing class could not be determined";
@@ -83,7 +83,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         return instance;
     }
 
-    /// <summary>Returns the value that the call which was dispatched last has assigned to an <c>out</c> or <c>ref</c> parameter.</summary>
+    /// <summary>Returns the value that the last dispatched call assigned to an <c>out</c> or <c>ref</c> parameter.</summary>
     public Value GetOutValue(Call call, IParameterSymbol parameter)
     {
         if (_lastCall.Call?.Syntax != call.Syntax || call.Receiver is Union)
@@ -98,7 +98,9 @@ internal sealed class CallDispatcher(CallGraph graph)
     /// <summary>Supplies the value of the <c>out</c> parameter of a library call.</summary>
     public void SetOutValue(Call call, Value value) => _lastCall = (call, null, value);
 
-    /// <summary>Replaces an unknown receiver with what its static type implies: a service, a client or any object of the type.</summary>
+    /// <summary>
+    /// Replaces an unknown receiver with what its static type implies: a service, a client or any object of the type.
+    /// </summary>
     private Value InferReceiver(Value receiver, Call call, CallScope scope)
     {
         // A member that reflection assigns, such as an injected property, appears to be null.
@@ -179,7 +181,7 @@ internal sealed class CallDispatcher(CallGraph graph)
         return LibraryCalls.Evaluate(call, scope);
     }
 
-    /// <summary>Class hierarchy analysis: the call can reach the override of any subclass.</summary>
+    /// <summary>Dispatches the call to the override in every subclass (class hierarchy analysis).</summary>
     private Value DispatchOnSubclasses(Call call, Instance instance, ClosedType type, CallScope scope)
     {
         var groups = graph

@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Describes what a library call does. Returns its result, or null if the model does not apply to the call.</summary>
+/// <summary>
+/// Models the effect of library calls. <c>Evaluate</c> returns the result, or null if the model does not apply.
+/// </summary>
 internal interface IIntrinsic
 {
     Value? Evaluate(Call call, CallScope scope);
@@ -23,7 +25,7 @@ internal sealed class CallGraph
     private int _depth;
 
     /// <param name="program">The source code.</param>
-    /// <param name="dependencies">The clients and connections that the facts have found.</param>
+    /// <param name="dependencies">The clients and connections that fact extraction found.</param>
     /// <param name="maxSteps">The limit on evaluated operations. Bodies beyond it are unresolved.</param>
     public CallGraph(SourceProgram program, DependencyTable dependencies, long maxSteps = InterpreterLimits.DefaultSteps)
     {
@@ -129,7 +131,7 @@ internal sealed class CallGraph
         return node;
     }
 
-    /// <summary>Runs a function while new objects count as singletons, or while they do not.</summary>
+    /// <summary>Runs a function and specifies whether the objects that it creates count as singletons.</summary>
     public Value CreateObjects(bool areSingletons, Func<Value> create, Condition? condition = null)
     {
         var outer = (IsCreatingSingleton, ServiceCondition);
@@ -212,8 +214,8 @@ internal sealed class CallGraph
         public Stack<CallingContext> Activations { get; } = [];
 
         /// <summary>
-        /// Returns how often a call would repeat the body. A pipeline of closures is no recursion: each step calls a shorter
-        /// chain than it has received, so the calls end by themselves.
+        /// Returns the recursion depth of a call to the body. A pipeline of closures does not count as recursion: each step calls
+        /// a shorter chain than it received, so the calls terminate.
         /// </summary>
         public int CountRecursion(CallingContext context) =>
             Activations.Count > 0

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Library calls with their evaluated arguments, in the order in which they ran.</summary>
+/// <summary>Records library calls with their evaluated arguments, in evaluation order.</summary>
 internal sealed class CallLog
 {
     private readonly Dictionary<string, List<(int Index, Call Call)>> _byName = new(StringComparer.Ordinal);
@@ -31,7 +31,7 @@ internal sealed class CallLog
         return call;
     }
 
-    /// <summary>Returns the calls of members with some names. A property is listed for each assignment.</summary>
+    /// <summary>Returns the calls to members with any of the names. Each assignment to a property counts as a call.</summary>
     public IReadOnlyList<Call> Find(params IEnumerable<string> names) =>
         [
             .. names

@@ -2,23 +2,23 @@ using Microsoft.CodeAnalysis.FlowAnalysis;
 
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The effect of an unavailable dependency, weakest first. A path is as strong as its weakest edge.</summary>
+/// <summary>Specifies the effect of an unavailable dependency, weakest first. A path is as strong as its weakest edge.</summary>
 internal enum Need
 {
     /// <summary>The dependency is called once, and the result is kept.</summary>
     Start,
 
-    /// <summary>The work continues without it.</summary>
+    /// <summary>The caller continues without the dependency.</summary>
     Soft,
 
     /// <summary>The effect could not be determined.</summary>
     Unknown,
 
-    /// <summary>The work fails.</summary>
+    /// <summary>The caller fails.</summary>
     Hard,
 }
 
-/// <summary>A body with the abstract values that it runs on. Equal contexts share one call-graph node.</summary>
+/// <summary>Represents a method body with its abstract input values. Equal contexts share one call-graph node.</summary>
 internal sealed record CallingContext(MethodBody Body, Value This, TypeBinding? Types, ValueList<Value> Arguments)
 {
     public ValueList<(ISymbol, Value)> Captures { get; init; } = ValueList<(ISymbol, Value)>.Empty;
@@ -26,7 +26,7 @@ internal sealed record CallingContext(MethodBody Body, Value This, TypeBinding? 
     /// <summary>The condition under which startup code reaches the body; null outside of startup code.</summary>
     public Condition? StartupCondition { get; init; }
 
-    /// <summary>True for middleware and filters. They run for every request, so a conditional call applies to unknown routes.</summary>
+    /// <summary>True for middleware and filters, whose conditional calls may apply to any route.</summary>
     public bool IsFilter { get; init; }
 
     /// <summary>Returns the largest <see cref="Closure.Depth"/> among the inputs.</summary>
@@ -39,7 +39,7 @@ internal sealed record CallingContext(MethodBody Body, Value This, TypeBinding? 
 /// <param name="Operation">The operation that makes the call.</param>
 internal sealed record FlowPoint(BasicBlock Block, FlowState State, IOperation Operation);
 
-/// <summary>An edge of the call graph. It leads to a callee or out of the process, or it records a call that was not resolved.</summary>
+/// <summary>Represents a call-graph edge: a call to a source method, a remote call or an unresolved call.</summary>
 /// <param name="Location">The call in the source.</param>
 /// <param name="Condition">The path condition within the caller.</param>
 internal sealed record CallEdge(SyntaxNode Location, Condition Condition)
@@ -51,16 +51,16 @@ internal sealed record CallEdge(SyntaxNode Location, Condition Condition)
     /// <summary>The position in the caller's body; null if the caller has no body.</summary>
     public FlowPoint? Point { get; init; }
 
-    /// <summary>The strongest need that can pass this edge.</summary>
+    /// <summary>The maximum strength of a dependency that is reached through this edge.</summary>
     public Need Limit { get; init; } = Need.Hard;
 
-    /// <summary>Why the limit is not hard, or why the call was not resolved.</summary>
+    /// <summary>The reason that the strength is limited, or that the call was not resolved.</summary>
     public string? Reason { get; init; }
 
     public CallMode Mode { get; init; }
 }
 
-/// <summary>How the outcome of a callee reaches its caller.</summary>
+/// <summary>Specifies how the outcome of a callee reaches its caller.</summary>
 internal enum CallMode
 {
     /// <summary>The caller receives the callee's result or exception.</summary>
@@ -73,7 +73,7 @@ internal enum CallMode
     Background,
 }
 
-/// <summary>A node of the call graph: a body in one calling context, or work that a framework does, such as creating a service.</summary>
+/// <summary>Represents a method body in one calling context, or framework work such as creating a service.</summary>
 internal sealed class CallNode(int id, CallingContext? context)
 {
     private Dictionary<(SyntaxNode, string, int), Instance>? _allocations;
@@ -94,13 +94,15 @@ internal sealed class CallNode(int id, CallingContext? context)
     /// <summary>The variables when the body returns, if it has <c>out</c> or <c>ref</c> parameters.</summary>
     public FlowState? ExitState { get; set; }
 
-    /// <summary>True if the body makes a call without which it has failed; see <see cref="LibraryCalls.IsSuccessCall"/>.</summary>
+    /// <summary>True if skipping one of the body's calls means failure. See <see cref="LibraryCalls.IsSuccessCall"/>.</summary>
     public bool HasSuccessCall { get; set; }
 
     /// <summary>The objects that the body has created, by expression, member name and loop iteration.</summary>
     public Dictionary<(SyntaxNode, string, int), Instance> Allocations => _allocations ??= [];
 
-    /// <summary>Ends the evaluation. A block that was visited again has repeated its edges, and the last ones have the final state.</summary>
+    /// <summary>
+    /// Ends the evaluation. Of the duplicate edges from revisited blocks, keeps the last, which has the final state.
+    /// </summary>
     public void Complete()
     {
         IsEvaluated = true;

@@ -1,12 +1,14 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The place from which calls are made. It supplies the path condition and receives the call-graph edges.</summary>
+/// <summary>Represents the origin of calls. It supplies the path condition and receives the call-graph edges.</summary>
 /// <param name="Graph">The call graph.</param>
 /// <param name="Node">The caller.</param>
 /// <param name="Location">The source location of the edges.</param>
 internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Location)
 {
-    /// <summary>The <see cref="Iteration"/> of code that runs after a failure. Its objects differ from those of the normal pass.</summary>
+    /// <summary>
+    /// The <see cref="Iteration"/> of code that runs after a failure. Its objects differ from those of the normal pass.
+    /// </summary>
     public const int AfterFailure = -1;
 
     /// <summary>The list that receives edges; null to evaluate code without attributing its calls to the caller.</summary>
@@ -73,7 +75,9 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
     /// <summary>Invokes a delegate.</summary>
     public Value Invoke(Value function, params Value[] arguments) => Graph.Dispatcher.Invoke(function, arguments, this);
 
-    /// <summary>Calls the source methods of an object that have a name. Their parameters are supplied by a function.</summary>
+    /// <summary>
+    /// Calls the object's source methods that have the name. <paramref name="getArgument"/> supplies the arguments.
+    /// </summary>
     public Value CallByName(Value receiver, string name, Func<IParameterSymbol, ClosedType?, Value>? getArgument = null) =>
         ForEach(receiver, (option, scope) =>
         {
@@ -83,7 +87,9 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
             ]);
         });
 
-    /// <summary>Calls a method without virtual dispatch. Its parameters are supplied by a function, or they are unknown.</summary>
+    /// <summary>
+    /// Calls a method without virtual dispatch. Its parameters are supplied by a function, or they are unknown.
+    /// </summary>
     public Value CallMethod(Value receiver, ClosedMethod method, Func<IParameterSymbol, ClosedType?, Value>? getArgument = null)
     {
         if (Graph.Program.GetBody(method.Method) is not { } body)

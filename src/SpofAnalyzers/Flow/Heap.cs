@@ -40,7 +40,7 @@ internal sealed class Heap(CallGraph graph)
     /// <param name="instance">The object.</param>
     /// <param name="member">A field, event or auto-property.</param>
     /// <param name="owner">The closed type that declares the member.</param>
-    /// <param name="scope">The reader.</param>
+    /// <param name="scope">The scope of the code that reads the member.</param>
     public Value Read(Instance instance, ISymbol member, ClosedType owner, CallScope scope)
     {
         member = (member as IFieldSymbol)?.AssociatedSymbol ?? member;
@@ -104,7 +104,9 @@ internal sealed class Heap(CallGraph graph)
         }
     }
 
-    /// <summary>A derived class can declare a field with the name of a private one in its base class.</summary>
+    /// <summary>
+    /// Returns the storage key. Fields include their type's name, because a derived class can reuse a private name.
+    /// </summary>
     private static string GetKey(ISymbol member) =>
         member is IPropertySymbol ? member.Name : $"{member.ContainingType.Name}.{member.Name}";
 
@@ -184,15 +186,19 @@ internal sealed class Heap(CallGraph graph)
             return false;
         }
 
-        // Counters change through operators and references, which are not indexed.
-        return (value is Constant { Content: not (string or bool) } && !instance.IsFailureResult)
-            || (
-                instance.HasEscaped && member.DeclaredAccessibility == Accessibility.Public && value is not (Instance or Function)
-            )
-            || (
-                !scope.IsStartup
-                && !instance.IsFailureResult
-                && graph.Program.GetMutations(member).Any(write => !_startupWrites.Contains(write))
-            );
+        // Counters change through operators and ref arguments, which the index of mutations does not cover.
+        if (value is Constant { Content: not (string or bool) } && !instance.IsFailureResult)
+        {
+            return true;
+        }
+
+        if (instance.HasEscaped && member.DeclaredAccessibility == Accessibility.Public && value is not (Instance or Function))
+        {
+            return true;
+        }
+
+        return !scope.IsStartup
+            && !instance.IsFailureResult
+            && graph.Program.GetMutations(member).Any(write => !_startupWrites.Contains(write));
     }
 }

@@ -11,10 +11,10 @@ internal sealed class StoredDelegates(CallGraph graph)
     private readonly Dictionary<Function, CallNode> _invoked = [];
     private ILookup<string, ClosedMethod>? _methods;
 
-    /// <summary>Returns the name under which a class keeps the functions of its collections.</summary>
+    /// <summary>Returns the key under which delegates in the collections of the current class are recorded.</summary>
     public static string GetCollectionName(CallScope scope) => scope.Node.Context?.Body.Method?.ContainingType.Name + "[]";
 
-    /// <summary>Returns the name under which the channels of the program keep the delegates of a type.</summary>
+    /// <summary>Returns the key under which delegates of a type are recorded when they are written to a channel.</summary>
     public static string GetChannelName(ClosedType? delegateType) => $"channel:{delegateType?.Id}";
 
     /// <summary>Records the functions among the alternatives of a stored value.</summary>

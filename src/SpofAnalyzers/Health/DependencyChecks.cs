@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Health;
 
-/// <summary>Health checks that ask another system.</summary>
+/// <summary>Finds health checks that call an external dependency.</summary>
 internal static class DependencyChecks
 {
-    /// <summary>Methods of health-check packages that look at the own process, or only show results.</summary>
+    /// <summary>The methods of health check packages that inspect only the local process, or only display results.</summary>
     private static readonly string[] OfTheProcess =
     [
         "AddPrivateMemoryHealthCheck",
@@ -21,14 +21,14 @@ internal static class DependencyChecks
     ];
 
     /// <summary>
-    /// The first check that asks another system and can fail the whole answer; null when none is registered in sight. One that reports
-    /// <c>Degraded</c> does not fail it.
+    /// Returns the first registered check that calls an external dependency and can make the overall status unhealthy, or null. A
+    /// check whose failure status is <c>Degraded</c> is ignored.
     /// </summary>
     public static IInvocationOperation? First(FactContext context, CancellationToken cancellationToken)
     {
         foreach (var tree in context.Compilation.SyntaxTrees)
         {
-            // Checks are chained to what this call returns; a builder that is passed around carries the type's name.
+            // Checks are chained to AddHealthChecks, or added to a builder parameter whose type is named in the file.
             var summary = TreeSummary.SummaryOfFile(tree, cancellationToken);
             if (!summary.MayMention("AddHealthChecks") && !summary.MayMention("IHealthChecksBuilder"))
             {
@@ -71,7 +71,7 @@ internal static class DependencyChecks
             && !IsDegraded(call.Arguments.Argument("failureStatus"));
     }
 
-    /// <summary>A status that is not constant may be any.</summary>
+    /// <summary>Returns true unless the failure status is omitted, null or <c>Unhealthy</c>.</summary>
     private static bool IsDegraded(IOperation? status) =>
         status?.Unwrapped() is { } value
         && value.ConstantValue is not { HasValue: true, Value: null }

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Health;
 
 /// <summary>
-/// Ways to answer a probe besides the health checks of ASP.NET Core: a route of one's own, a controller, a middleware, a service of gRPC, a wrapper.
-/// Read generously, because each of them silences a rule.
+/// Detects health endpoints that do not use ASP.NET Core health checks: custom routes, controllers, middleware, gRPC services and
+/// wrapper methods. Matching is deliberately broad, because a match suppresses a diagnostic.
 /// </summary>
 internal static class OtherHealthEndpoints
 {
@@ -23,7 +23,7 @@ internal static class OtherHealthEndpoints
 
     private static readonly string[] Subjects = ["Health", "Ping", "Liveness", "Readiness", "Heartbeat"];
 
-    /// <summary>True when the code has one that is there in production too, or may have.</summary>
+    /// <summary>Returns true if the code may have a custom health endpoint that is also available in production.</summary>
     public static bool Exist(FactContext context, CancellationToken cancellationToken) =>
         context.Compilation.SyntaxTrees.Any(tree => IsIn(tree, context, cancellationToken));
 
@@ -34,24 +34,26 @@ internal static class OtherHealthEndpoints
         foreach (var name in names.CallNames)
         {
             var isListed = context.Options.HealthMethods.Contains(name);
-            if (isListed || (!HealthMappings.Names.Contains(name) && CallVerbs.StartsWithWord(name, Routing)))
+            var isCandidate = isListed || (!HealthMappings.Names.Contains(name) && CallVerbs.StartsWithWord(name, Routing));
+            if (!isCandidate)
             {
-                var isNamedHealth =
-                    name.IndexOf("Health", StringComparison.Ordinal) > 0
-                    && !name.StartsWith("MapHealthChecksUI", StringComparison.Ordinal);
-                if (
-                    names
-                        .Calls(name)
-                        .Any(c =>
-                            (isListed || isNamedHealth || (saysHealth && HasHealthPath(c, context, cancellationToken)))
-                            && context.Model(tree).GetOperation(c, cancellationToken) is IInvocationOperation call
-                            && (isListed || !isNamedHealth || !IsOwn(call.TargetMethod, context))
-                            && !HealthMappings.IsForDevelopment(call, context, cancellationToken)
-                        )
-                )
-                {
-                    return true;
-                }
+                continue;
+            }
+
+            var isNamedHealth =
+                name.IndexOf("Health", StringComparison.Ordinal) > 0
+                && !name.StartsWith("MapHealthChecksUI", StringComparison.Ordinal);
+            var mapsHealthEndpoint = names
+                .Calls(name)
+                .Any(c =>
+                    (isListed || isNamedHealth || (saysHealth && HasHealthPath(c, context, cancellationToken)))
+                    && context.Model(tree).GetOperation(c, cancellationToken) is IInvocationOperation call
+                    && (isListed || !isNamedHealth || !IsOwn(call.TargetMethod, context))
+                    && !HealthMappings.IsForDevelopment(call, context, cancellationToken)
+                );
+            if (mapsHealthEndpoint)
+            {
+                return true;
             }
         }
 
@@ -70,7 +72,7 @@ internal static class OtherHealthEndpoints
             );
     }
 
-    /// <summary><c>HealthController</c>, <c>PingEndpoint</c>, <c>HealthCheckMiddleware</c>.</summary>
+    /// <summary>Returns true for names such as <c>HealthController</c>, <c>PingEndpoint</c> or <c>HealthCheckMiddleware</c>.</summary>
     private static bool IsHealthType(string name) =>
         Subjects.Any(s => name.IndexOf(s, StringComparison.Ordinal) >= 0)
         && Kinds.Any(k => name.EndsWith(k, StringComparison.Ordinal));

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Health;
 
-/// <summary>Calls that hand the web application to code out of sight, which may map anything there.</summary>
+/// <summary>Detects calls that pass the web application to code in another assembly, which may map any endpoint.</summary>
 internal static class OutsideSetup
 {
     private static readonly string[] Verbs =
@@ -18,7 +18,7 @@ internal static class OutsideSetup
 
     private static readonly string[] Applications = ["WebApplication", "IApplicationBuilder", "IEndpointRouteBuilder", "IHost"];
 
-    /// <summary>Starts of the names of public libraries that map what they are known for, and no health endpoint.</summary>
+    /// <summary>The assembly name prefixes of well-known libraries that map no health endpoint.</summary>
     private static readonly string[] Known =
     [
         "Microsoft.",
@@ -36,7 +36,7 @@ internal static class OutsideSetup
         "NLog",
     ];
 
-    /// <summary>Calls that every web application makes many times, of the framework itself: looking at each would cost more than all the rest.</summary>
+    /// <summary>The framework methods that web applications call many times. They are skipped because binding them is costly.</summary>
     private static readonly HashSet<string> OfTheFramework = new(StringComparer.Ordinal)
     {
         "MapGet",
@@ -72,22 +72,10 @@ internal static class OutsideSetup
             }
 
             var names = TreeNames.NamesInFile(tree, cancellationToken);
-            if (
-                names
-                    .CallNames.Where(n => CallVerbs.StartsWithWord(n, Verbs) && !OfTheFramework.Contains(n))
-                    .SelectMany(names.Calls)
-                    .Any(c =>
-                        context.Model(tree).GetOperation(c, cancellationToken) switch
-                        {
-                            IInvocationOperation call => IsOutside(call.TargetMethod, context),
-                            IInvalidOperation invalid => UnboundCalls.Receiver(c, context.Model(tree), cancellationToken)
-                                is { Name: var receiver }
-                                && (receiver == "RouteGroupBuilder" || Applications.Contains(receiver))
-                                && !DevelopmentOnly.Covers(invalid),
-                            _ => false,
-                        }
-                    )
-            )
+            var candidates = names
+                .CallNames.Where(n => CallVerbs.StartsWithWord(n, Verbs) && !OfTheFramework.Contains(n))
+                .SelectMany(names.Calls);
+            if (candidates.Any(call => IsExternalSetupCall(call, context.Model(tree), context, cancellationToken)))
             {
                 return true;
             }
@@ -95,6 +83,21 @@ internal static class OutsideSetup
 
         return false;
     }
+
+    private static bool IsExternalSetupCall(
+        InvocationExpressionSyntax syntax,
+        SemanticModel model,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        model.GetOperation(syntax, cancellationToken) switch
+        {
+            IInvocationOperation call => IsOutside(call.TargetMethod, context),
+            IInvalidOperation invalid => UnboundCalls.Receiver(syntax, model, cancellationToken) is { Name: var receiver }
+                && (receiver == "RouteGroupBuilder" || Applications.Contains(receiver))
+                && !DevelopmentOnly.Covers(invalid),
+            _ => false,
+        };
 
     private static bool IsOutside(IMethodSymbol method, FactContext context) =>
         method.Parameters.Append(method.Extended()).Any(p => p is not null && Applications.Contains(p.Type.Name))

@@ -77,10 +77,13 @@ internal sealed record ClientApi(Library Library, ApiForm Form, string[] Owners,
     /// <summary>True if the member takes a name, and the AppHost or configuration supplies the address.</summary>
     public bool IsNamed => Address.Form is AddressKind.ConnectionName or AddressKind.ServiceName;
 
-    /// <summary>True if that name is a service discovery name.</summary>
+    /// <summary>True if the member takes a service discovery name.</summary>
     public bool IsDiscovered => Address.Form == AddressKind.ServiceName;
 
-    /// <summary>False if a specialized reader determines the address: for names, relational databases, Redis and RabbitMQ factories.</summary>
+    /// <summary>
+    /// True if the address is read from the parameters, properties and keys that the model lists. False if a specialized reader
+    /// determines it: for names, relational databases, Redis and RabbitMQ factories.
+    /// </summary>
     public bool IsCarried => Address.Form == AddressKind.Value && !Server.IsRelational;
 
     /// <summary>Simple names of the types that the member is called on.</summary>

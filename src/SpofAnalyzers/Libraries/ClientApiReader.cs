@@ -85,7 +85,7 @@ internal static class ClientApiReader
         };
     }
 
-    /// <summary>Only an instance or extension method has several owners. A constructor's owner is its namespace.</summary>
+    /// <summary>Reads the listed members. Only a method can have several owners. The owner of a constructor is its namespace.</summary>
     private static IEnumerable<MemberGroup> ReadGroups(JsonFields fields, ApiForm form) =>
         form switch
         {

@@ -1,35 +1,42 @@
 namespace Spof.Libraries;
 
-/// <summary>What a second host in the address is worth to a client.</summary>
+/// <summary>Specifies how a client uses additional hosts in its address.</summary>
 internal enum HostListWorth
 {
-    /// <summary>Nobody has tried it.</summary>
+    /// <summary>The behavior has not been measured.</summary>
     Unknown,
 
-    /// <summary>Each host is asked in turn, with time of its own.</summary>
+    /// <summary>The client tries each host in turn, each with its own timeout.</summary>
     Failover,
 
-    /// <summary>The next host is asked only where the first refuses. One that is off or silent uses up the time of all, so that every attempt fails.</summary>
+    /// <summary>
+    /// The client tries the next host only if the first refuses the connection. A host that is powered off or unresponsive uses up
+    /// the shared timeout, so every attempt fails.
+    /// </summary>
     OnlyAfterRefusal,
 }
 
 /// <summary>
-/// What the usual client of a server does while that is away: it refuses (a closed port), is silent (accepts and says nothing) or off (no answer at all).
-/// Run, not read: another version may do otherwise.
+/// Describes how the usual client of a server behaves when the server refuses connections (closed port), is unresponsive (accepts
+/// but never responds) or is powered off (no reply at all). The values were measured, and other versions may differ.
 /// </summary>
-/// <param name="Seen">The library and the versions that were run, on Linux with .NET 10.</param>
+/// <param name="Seen">The library and the versions that were measured, on Linux with .NET 10.</param>
 internal sealed record DriverBehaviour(string Seen)
 {
-    /// <summary>Seconds that a command may take where nothing is set, infinite where nothing ends it, and what sets it; null where that is not known.</summary>
+    /// <summary>The default command timeout (infinite if there is none) and the name of its setting, or null if unknown.</summary>
     public (double Seconds, string Name)? Command { get; init; }
 
-    /// <summary>Seconds after which connecting to a host that is silent or off fails where nothing is set, and what sets them; null where nobody has tried it.</summary>
+    /// <summary>
+    /// The default time until connecting to an unresponsive or powered-off host fails, and the name of its setting. Null if it has not
+    /// been measured.
+    /// </summary>
     public (double Seconds, string Name)? Connect { get; init; }
 
     public HostListWorth HostList { get; init; }
 
     /// <summary>
-    /// Number of the error that a lost connection is, where the retrying strategy of EF Core leaves it out unless it is told; null where it repeats what was lost.
+    /// The error number of a lost connection, if the EF Core retry strategy does not retry it by default. Null if lost connections
+    /// are retried.
     /// </summary>
     public int? UnlistedLoss { get; init; }
 }

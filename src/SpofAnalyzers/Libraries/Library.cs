@@ -69,7 +69,7 @@ internal sealed class Library
     /// <summary>The default retries and timeouts. Null if unknown.</summary>
     public SdkDefaults? Defaults { get; init; }
 
-    /// <summary>True if everything still works without the server, only slower.</summary>
+    /// <summary>True if an outage of the server only slows the application down.</summary>
     public bool IsSpared { get; init; }
 
     /// <summary>Explains why the strength of the dependency is unknown. Null if the calls in the code determine it.</summary>

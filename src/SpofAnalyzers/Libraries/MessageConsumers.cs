@@ -1,6 +1,6 @@
 namespace Spof.Libraries;
 
-/// <summary>How message buses identify the classes that consume a message.</summary>
+/// <summary>Lists the interfaces by which message buses identify consumer classes.</summary>
 internal static class MessageConsumers
 {
     /// <summary>The consumer interfaces of MassTransit, NServiceBus and Rebus. Their type argument is the message.</summary>

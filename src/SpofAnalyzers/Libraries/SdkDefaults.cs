@@ -1,15 +1,18 @@
 namespace Spof.Libraries;
 
-/// <summary>What a library does by itself about a server that refuses, answers 503 or is silent. Run, not read, unless it says so: another version may do otherwise.</summary>
-/// <param name="Seen">The library and the version that was run, on Linux with .NET 10.</param>
-/// <param name="Retries">How often it repeats a request.</param>
-/// <param name="ChangedBy">Names by which code sets something else.</param>
+/// <summary>
+/// Describes the default retries and timeouts of a library when its server refuses connections, returns 503 or does not respond.
+/// The values were measured unless the source says otherwise, and other versions may differ.
+/// </summary>
+/// <param name="Seen">The library and the version that was measured, on Linux with .NET 10.</param>
+/// <param name="Retries">The number of times that a request is retried.</param>
+/// <param name="ChangedBy">The identifiers with which code can override the defaults.</param>
 internal sealed record SdkDefaults(string Seen, int Retries, params string[] ChangedBy)
 {
-    /// <summary>Seconds that one attempt waits for a silent server, infinite where nothing ends it; null where nobody has tried it.</summary>
+    /// <summary>The timeout of one attempt in seconds, infinite if there is none, or null if it has not been measured.</summary>
     public double? AttemptSeconds { get; init; }
 
-    /// <summary>True where no code of the program may set anything else.</summary>
+    /// <summary>Returns true if no source file of the program mentions a name that can override the defaults.</summary>
     public bool HoldIn(FactContext context, CancellationToken cancellationToken) =>
         !context
             .Compilation.SyntaxTrees.Concat(context.Sources.Others.SelectMany(o => o.SyntaxTrees))

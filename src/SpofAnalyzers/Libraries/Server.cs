@@ -2,7 +2,7 @@ namespace Spof.Libraries;
 
 internal enum ServerKind
 {
-    /// <summary>Anything that keeps nothing for its callers, as far as the protocol says.</summary>
+    /// <summary>A service that, judging by its protocol, stores no state for its callers.</summary>
     Service,
     Database,
     Cache,
@@ -11,11 +11,11 @@ internal enum ServerKind
     ObjectStore,
 }
 
-/// <summary>What a client talks to. One row a product or protocol; the libraries that talk to it stand beside this table.</summary>
-/// <param name="Name">Name in results and ids.</param>
-/// <param name="Product">In words; null where the protocol says nothing of the product behind it.</param>
-/// <param name="Kind">What the product is.</param>
-/// <param name="Text">How a text that names it is to be read.</param>
+/// <summary>Represents a server product or protocol that clients connect to. The static fields list the built-in servers.</summary>
+/// <param name="Name">The name that is used in results and IDs.</param>
+/// <param name="Product">The display name of the product, or null if the protocol does not identify one.</param>
+/// <param name="Kind">The category of the product.</param>
+/// <param name="Text">The format of its connection strings.</param>
 internal sealed record Server(string Name, string? Product, ServerKind Kind, ConnectionProvider Text = ConnectionProvider.Unknown)
 {
     private static readonly Dictionary<string, Server> ByName = new(StringComparer.OrdinalIgnoreCase);
@@ -164,38 +164,38 @@ internal sealed record Server(string Name, string? Product, ServerKind Kind, Con
     public static readonly Server Tcp = Row(new("Tcp", null, ServerKind.Service));
     public static readonly Server Udp = Row(new("Udp", null, ServerKind.Service));
 
-    /// <summary>The name in lower case, as diagnostics carry it.</summary>
+    /// <summary>The name in lowercase, as it appears in diagnostic properties.</summary>
     public string Key { get; } = Name.ToLowerInvariant();
 
-    /// <summary>What its usual client does while it is away; null where that is not known.</summary>
+    /// <summary>The behavior of its usual client during an outage, or null if unknown.</summary>
     public DriverBehaviour? Driver { get; init; }
 
-    /// <summary>True where clients ask the first member that they reach for all others.</summary>
+    /// <summary>True if clients discover the other cluster members from the first one that they reach.</summary>
     public bool FindsOtherMembers { get; init; }
 
-    /// <summary>The first part of its hosts at Amazon, which a client puts together from this and the region; null for all others.</summary>
+    /// <summary>The AWS service prefix, which clients combine with the region to form the host name. Null outside AWS.</summary>
     public string? AmazonName { get; init; }
 
-    /// <summary>True for the databases whose drivers take a connection string and fail over by what it says.</summary>
+    /// <summary>True for SQL Server, PostgreSQL and MySQL, whose drivers take their failover settings from the connection string.</summary>
     public bool IsRelational => Text is ConnectionProvider.SqlServer or ConnectionProvider.PostgreSql or ConnectionProvider.MySql;
 
-    /// <summary>True for what is called by a URI: a bare word is no host there.</summary>
+    /// <summary>True if the server is addressed by a URI, so a bare word is not a host name.</summary>
     public bool IsWeb => this == Http || this == Grpc || this == WebSocket || this == OpenId;
 
     /// <summary>True for a protocol that any program may serve.</summary>
     public bool IsGeneralPurpose => IsWeb || this == Tcp || this == Udp;
 
-    /// <summary>Names of the other rows whose clients can also connect to this product.</summary>
+    /// <summary>The names of the other servers whose clients can also connect to this product.</summary>
     public string[] AlsoServes { get; init; } = [];
 
-    /// <summary>Returns the row of a product, by its name in words; null when there is none.</summary>
+    /// <summary>Returns the built-in server with the given product display name, or null if there is none.</summary>
     public static Server? FindByProduct(string product) => ByName.Values.FirstOrDefault(server => server.Product == product);
 
-    /// <summary>Returns true when a client of the given row can connect to this product.</summary>
+    /// <summary>Returns true if a client of the given server type can connect to this product.</summary>
     public bool Accepts(Server client) =>
         client.Product == Product || client == Database || this == Database || Array.IndexOf(AlsoServes, client.Name) >= 0;
 
-    /// <summary>The row of that name, in any case; null when there is none.</summary>
+    /// <summary>Returns the built-in server with the given name, ignoring case, or null if there is none.</summary>
     public static Server? Named(string name) => ByName.TryGetValue(name, out var server) ? server : null;
 
     public override string ToString() => Name;

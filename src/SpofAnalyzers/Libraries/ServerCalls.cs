@@ -18,7 +18,7 @@ internal sealed class ServerCalls
     private readonly MemberGroup[] _groups;
 
     /// <param name="calls">The calls that send a request.</param>
-    /// <param name="receiveCalls">The calls that wait for work.</param>
+    /// <param name="receiveCalls">The calls that wait for messages or tasks.</param>
     public ServerCalls(MemberGroup[] calls, MemberGroup[] receiveCalls)
     {
         _groups = [.. calls, .. receiveCalls];
@@ -30,7 +30,10 @@ internal sealed class ServerCalls
     /// <summary>Simple names of the types that the calls are made on.</summary>
     public string[] Receivers { get; }
 
-    /// <summary>Names of the methods that wait for work. Missing work has no fallback, so a handler around them changes nothing.</summary>
+    /// <summary>
+    /// The names of the methods that wait for messages or tasks. There is no fallback for a message that is not received, so catching
+    /// their exceptions does not soften the dependency.
+    /// </summary>
     public string[] Fetches { get; }
 
     /// <summary>Names of all methods, including <see cref="Fetches"/>.</summary>

@@ -1,12 +1,12 @@
 namespace Spof.Libraries;
 
-/// <summary>The vendor whose API a library calls without being told its address.</summary>
-/// <param name="Name">The vendor.</param>
-/// <param name="Host">Where the library calls when it is not told another address.</param>
-/// <param name="Types">Ends of the names of the types whose methods send requests; none for a library whose calls are not followed.</param>
+/// <summary>Represents the vendor whose API a library calls when no address is configured.</summary>
+/// <param name="Name">The name of the vendor.</param>
+/// <param name="Host">The default host of the API.</param>
+/// <param name="Types">The name suffixes of the types whose methods send requests. Empty if calls are not analyzed.</param>
 internal sealed record Vendor(string Name, string Host, params string[] Types)
 {
-    /// <summary>Starts of the names of methods that change nothing at the vendor.</summary>
+    /// <summary>The name prefixes of methods that change no state at the vendor.</summary>
     private static readonly string[] Reading =
     [
         "Get",
@@ -38,10 +38,10 @@ internal sealed record Vendor(string Name, string Host, params string[] Types)
         "Upload",
     ];
 
-    /// <summary>Client that always calls another address than the vendor's own; null where there is none.</summary>
+    /// <summary>The client type that always calls a host other than the vendor's, or null if there is none.</summary>
     public string? ElsewhereType { get; init; }
 
-    /// <summary>True for a method of the library that goes over the network: it can be awaited, or has a twin that can.</summary>
+    /// <summary>Returns true for a client method that makes a network call: it is asynchronous or has an <c>Async</c> variant.</summary>
     public bool IsCall(IMethodSymbol method, Library library) =>
         method.ContainingType is { } type
         && type.IsInNamespace(library.Namespaces[0])
@@ -54,7 +54,7 @@ internal sealed record Vendor(string Name, string Host, params string[] Types)
 
     public bool IsCaller(string type) => Array.Exists(Types, end => type.EndsWith(end, StringComparison.Ordinal));
 
-    /// <summary>True for the name of a method that may go over the network; only those are bound, which costs far more than reading a name.</summary>
+    /// <summary>Returns true if a method with this name may make a network call. This cheap check avoids binding other calls.</summary>
     public static bool MayCall(string method) =>
         method.EndsWith("Async", StringComparison.Ordinal)
         || !IsUnsafe(method)

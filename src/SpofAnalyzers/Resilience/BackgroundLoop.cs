@@ -1,15 +1,15 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>The method that a background service runs.</summary>
+/// <summary>Finds the <c>ExecuteAsync</c> method of a background service.</summary>
 internal static class BackgroundLoop
 {
-    /// <summary>The service's own <c>ExecuteAsync</c>; null where it inherits one.</summary>
+    /// <summary>Returns the <c>ExecuteAsync</c> override that the type declares, or null if it inherits the method.</summary>
     public static IMethodSymbol? Method(INamedTypeSymbol type) =>
         type.GetMembers("ExecuteAsync")
             .OfType<IMethodSymbol>()
             .FirstOrDefault(m => m is { IsOverride: true, Parameters: [{ Type.Name: "CancellationToken" }] });
 
-    /// <summary>Its statements; null where they are not in source.</summary>
+    /// <summary>Returns the block body of <c>ExecuteAsync</c>, or null if there is none in source.</summary>
     public static IBlockOperation? Body(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken) =>
         Method(type) is { } method
         && SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken)

@@ -13,10 +13,10 @@ internal sealed class BuilderChain
     private readonly HashSet<IOperation> _seen = [];
     private readonly List<BuilderMember> _members = [];
 
-    /// <summary>The call through which the chain went into a wrapper; null outside of wrappers.</summary>
+    /// <summary>The call of the outermost wrapper method that is being followed, or null outside wrappers.</summary>
     private IInvocationOperation? _wrapper;
 
-    /// <summary>The calls through which the builder came out of the methods that return it, innermost first.</summary>
+    /// <summary>The calls of the methods that returned the builder, innermost first.</summary>
     private ImmutableArray<IInvocationOperation> _exits = ImmutableArray<IInvocationOperation>.Empty;
 
     private BuilderChain(FactContext context, CancellationToken cancellationToken)
@@ -26,7 +26,7 @@ internal sealed class BuilderChain
         _cancellationToken = cancellationToken;
     }
 
-    /// <summary>Calls that receive the builder, in the order in which they stand.</summary>
+    /// <summary>Returns the calls that receive the builder, in source order.</summary>
     public static IReadOnlyList<BuilderMember> Members(
         IOperation builder,
         FactContext context,
@@ -38,7 +38,7 @@ internal sealed class BuilderChain
         return chain._members;
     }
 
-    /// <summary>Calls that receive the parameter of a function (a lambda's builder, a wrapper's <c>this</c>).</summary>
+    /// <summary>Returns the calls that receive a builder parameter, such as that of a lambda or an extension method.</summary>
     public static IReadOnlyList<BuilderMember> Members(
         IParameterSymbol builder,
         IOperation body,
@@ -140,7 +140,7 @@ internal sealed class BuilderChain
 
     private void FollowOut(IOperation builder)
     {
-        // What a wrapper returns goes to the call that was followed into it, not to those of other clients.
+        // The result of a wrapper belongs only to the call that was followed into it, not to the calls for other clients.
         if (
             _wrapper is not null
             || _sources.EnclosingMethod(builder, _cancellationToken) is not { } method
@@ -169,10 +169,11 @@ internal sealed class BuilderChain
         );
 }
 
-/// <param name="Call">A call that receives the builder.</param>
-/// <param name="IsReadable">True when the called method's own body is followed too.</param>
-/// <param name="Entry">The call itself, or the wrapper that leads to it: it stands in the code that sets up this client.</param>
-/// <param name="Exits">Calls of methods that return the builder, through which it got here; innermost first.</param>
+/// <summary>Represents a call that receives a client builder.</summary>
+/// <param name="Call">The call.</param>
+/// <param name="IsReadable">True if the body of the called method is in source and is also followed.</param>
+/// <param name="Entry">The call in the setup code of this client: the call itself, or the wrapper call that leads to it.</param>
+/// <param name="Exits">The calls of the methods that returned the builder on the way to this call, innermost first.</param>
 internal readonly record struct BuilderMember(
     IInvocationOperation Call,
     bool IsReadable,

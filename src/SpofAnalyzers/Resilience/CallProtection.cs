@@ -1,24 +1,24 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>What surrounds one call in its own function: handlers, loops that retry, pipelines that execute it.</summary>
-/// <param name="Outcome">What happens when the call throws.</param>
-/// <param name="IsRetried">True when a hand-written loop tries again.</param>
-/// <param name="Pipeline">The pipeline, policy or wrapper that executes the call; null when none does.</param>
+/// <summary>Describes the catch clauses, retry loops and resilience pipelines that surround a call in its own function.</summary>
+/// <param name="Outcome">The effect of an exception that the call throws.</param>
+/// <param name="IsRetried">True if a hand-written loop retries the call.</param>
+/// <param name="Pipeline">The pipeline, policy or wrapper that executes the call, or null if there is none.</param>
 internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, ResilienceFact? Pipeline)
 {
-    /// <summary>Try statements whose handlers the failure of the call reaches, innermost first.</summary>
+    /// <summary>The try statements whose catch clauses an exception of the call reaches, innermost first.</summary>
     public IReadOnlyList<ITryOperation> Attempts { get; init; } = [];
 
-    /// <summary>Try statements in whose handlers the call stands, innermost first: it is made only when something in them has failed.</summary>
+    /// <summary>The try statements whose catch clauses contain the call, innermost first. It runs only after they have failed.</summary>
     public IReadOnlyList<ITryOperation> Failed { get; init; } = [];
 
     /// <inheritdoc cref="FailedCall.Result"/>
     public Value? Answer { get; init; }
 
-    /// <summary>True when something tries again or executes the call in a pipeline that is not known to be empty.</summary>
+    /// <summary>True if the call is retried, or runs in a pipeline that is not known to be empty.</summary>
     public bool IsPiped => IsRetried || Pipeline is { IsPresentOrUnknown: true };
 
-    /// <summary>True when the pipeline limits how long the call takes, or may do so. Trying again does not: the first try may hang for ever.</summary>
+    /// <summary>True if the pipeline has, or may have, a timeout. A retry does not count, because the first attempt can hang.</summary>
     public bool IsLimited => Pipeline is { IsPresentOrUnknown: true, HasTimeout: not false };
 
     public static CallProtection ProtectionOfCall(IOperation call, FactContext context, CancellationToken cancellationToken) =>
@@ -147,18 +147,18 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             };
     }
 
-    /// <summary>A <c>foreach</c> that a success does not end processes further items. It does not retry.</summary>
+    /// <summary>Returns true for a <c>foreach</c> loop without an early exit. Such a loop processes items and does not retry.</summary>
     private static bool VisitsEveryItem(ILoopOperation loop) =>
         loop is IForEachLoopOperation
         && !loop.Body.InThisFunction().Any(o => o is IReturnOperation or IBranchOperation { BranchKind: BranchKind.Break });
 
-    /// <summary>True when the lambda runs before the statement ends; an endpoint or a registration keeps it for later.</summary>
+    /// <summary>Returns true if the lambda completes before the statement does. An endpoint or a registration runs it later.</summary>
     private static bool RunsHere(IInvocationOperation executor) =>
         IsTask(executor.Type)
             ? Waits(executor)
             : executor.TargetMethod.ContainingType is { ContainingNamespace.Name: "Linq" } type && type.IsInNamespace("System");
 
-    /// <summary>True when the failure surfaces at the call: it is awaited, waited for, or not asynchronous.</summary>
+    /// <summary>Returns true if a failure surfaces at the call, because the call is awaited, blocked on or synchronous.</summary>
     private static bool Waits(IOperation call)
     {
         if (!IsTask(call.Type))
@@ -178,10 +178,10 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
                 case IArgumentOperation:
                     break;
                 case IReturnOperation:
-                    // A task handed back out of a try block fails outside of it; a lambda's caller awaits it.
+                    // A task that is returned from a try block fails outside that block, in the caller that awaits it.
                     return false;
                 default:
-                    // Kept in a local: awaited later, most often in the same block.
+                    // A task that is stored in a local is awaited later, usually in the same block.
                     return true;
             }
         }
@@ -189,7 +189,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         return true;
     }
 
-    /// <summary>True for a task that nobody awaits: <c>_ = client.PostAsync(…)</c>, or a call that stands alone.</summary>
+    /// <summary>Returns true for a task that is never awaited: it is discarded, or the call is a statement of its own.</summary>
     private static bool IsForgotten(IOperation call) =>
         IsTask(call.Type)
         && call.User() switch
@@ -208,11 +208,11 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             is Microsoft.CodeAnalysis.CSharp.Syntax.LambdaExpressionSyntax
                 or Microsoft.CodeAnalysis.CSharp.Syntax.ArrowExpressionClauseSyntax;
 
-    /// <summary>True for work that may end after its call.</summary>
+    /// <summary>Returns true for <c>Task</c>, <c>ValueTask</c> and <c>ConfiguredTaskAwaitable</c>.</summary>
     public static bool IsTask(ITypeSymbol? type) =>
         type?.Name is "Task" or "ValueTask" or "ConfiguredTaskAwaitable" && type.IsInNamespace("System");
 
-    /// <summary>What an invocation adds to the function that it is handed; null when it adds nothing that can be seen.</summary>
+    /// <summary>Returns the resilience that an invocation adds to the delegate that it receives, or null if none is visible.</summary>
     private static ResilienceFact? ReadExecutor(
         IInvocationOperation executor,
         Failure failure,
@@ -232,7 +232,7 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
 
         if (SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is not { } body)
         {
-            // What implements an abstraction of this code may do anything; so may a cache that can answer with old values.
+            // An abstraction that is declared in source can have any implementation, and FusionCache can return stale values.
             var isOpen =
                 !type.DeclaringSyntaxReferences.IsEmpty
                 || type.IsInNamespace("ZiggyCreatures")
@@ -247,11 +247,11 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
         );
     }
 
-    /// <summary>Mapping and authorization know policies and fallbacks of another kind.</summary>
+    /// <summary>Returns true for framework types, such as routing and authorization, where "policy" and "fallback" mean other things.</summary>
     private static bool IsRouting(ITypeSymbol type) =>
         type.IsInNamespace("Microsoft") && !type.Name.StartsWith("Resilien", StringComparison.Ordinal);
 
-    /// <summary>Reads a method of this compilation that calls the delegate it is given.</summary>
+    /// <summary>Returns the resilience that a method in source puts around its delegate parameter, or null if it adds none.</summary>
     private static ResilienceFact? ReadWrapper(
         IOperation body,
         Failure failure,
@@ -268,12 +268,16 @@ internal sealed record CallProtection(CallOutcome Outcome, bool IsRetried, Resil
             var handsOn = call.Arguments.Any(a =>
                 a.Value.Core() is IParameterReferenceOperation { Type.TypeKind: TypeKind.Delegate }
             );
-            var around =
-                runsDelegate ? ProtectionOfCall(call, failure, context, walk, cancellationToken)
-                : handsOn && ReadExecutor(call, failure, context, walk, cancellationToken) is { } executed
-                    ? new CallProtection(CallOutcome.Propagates, false, executed)
-                : null;
-            if (around is null)
+            CallProtection around;
+            if (runsDelegate)
+            {
+                around = ProtectionOfCall(call, failure, context, walk, cancellationToken);
+            }
+            else if (handsOn && ReadExecutor(call, failure, context, walk, cancellationToken) is { } executed)
+            {
+                around = new CallProtection(CallOutcome.Propagates, false, executed);
+            }
+            else
             {
                 continue;
             }

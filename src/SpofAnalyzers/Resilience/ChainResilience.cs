@@ -1,18 +1,19 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>What one member of a client's builder chain does to its resilience.</summary>
-/// <param name="Adds">Null when it adds nothing.</param>
-/// <param name="RemovesAll">True for <c>RemoveAllResilienceHandlers</c>, which also takes away what the defaults added.</param>
+/// <summary>Represents the effect of one call in a builder chain on the resilience of an HTTP client.</summary>
+/// <param name="Adds">The resilience that the call adds, or null if it adds none.</param>
+/// <param name="RemovesAll">True for <c>RemoveAllResilienceHandlers</c>, which also removes the handlers of the defaults.</param>
 internal readonly record struct ChainResilience(ResilienceFact? Adds, bool RemovesAll)
 {
     private const string ResilienceExtensions = "Microsoft.Extensions.DependencyInjection.ResilienceHttpClientBuilderExtensions";
     private const string PollyExtensions = "Microsoft.Extensions.DependencyInjection.PollyHttpClientBuilderExtensions";
     private const string BuilderExtensions = "Microsoft.Extensions.DependencyInjection.HttpClientBuilderExtensions";
 
+    /// <summary>Returns the effect of a call in a builder chain.</summary>
     /// <param name="member">A call that receives the builder.</param>
-    /// <param name="isReadable">True when the caller reads the body of the called method itself.</param>
+    /// <param name="isReadable">True if the caller analyzes the body of the called method separately.</param>
     /// <param name="context">The compilation.</param>
-    /// <param name="cancellationToken">Stops the reading.</param>
+    /// <param name="cancellationToken">Cancels the analysis.</param>
     public static ChainResilience Read(
         IInvocationOperation member,
         bool isReadable,
@@ -37,7 +38,7 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
             return new(FromBuilderExtensions(member, context, cancellationToken), false);
         }
 
-        // What follows the standard handlers only configures them.
+        // Calls that are chained to a standard handler only configure that handler.
         var configures =
             type.IsInNamespace("Microsoft")
             && member.Receiver()?.Type is { Name: var builder }
@@ -48,7 +49,7 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
         return isNamed ? new(ResilienceCombination.Unreadable(member.Syntax.GetLocation()), false) : default;
     }
 
-    /// <summary>Reads a member of a builder chain. A chain that is cut short may add anything.</summary>
+    /// <summary>Returns the effect of a call in a builder chain. The effect is unknown if the chain was cut short.</summary>
     public static ChainResilience Read(BuilderMember member, FactContext context, CancellationToken cancellationToken) =>
         member.IsCutShort
             ? new(ResilienceCombination.Unreadable(member.Call.Syntax.GetLocation()), false)
@@ -80,7 +81,7 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
         };
     }
 
-    /// <summary>The defaults of a standard handler, corrected by what its options delegates state.</summary>
+    /// <summary>Returns the defaults of a standard handler, overridden by its configuration section and options delegates.</summary>
     private static ResilienceFact Configured(
         ResilienceFact standard,
         IInvocationOperation member,
@@ -170,7 +171,7 @@ internal readonly record struct ChainResilience(ResilienceFact? Adds, bool Remov
             }
         }
 
-        // The second request of a hedging handler starts after a pause that the options may change too.
+        // The total time of a hedging handler is unknown, because the options can also change the hedging delay.
         return result with
         {
             LimitSeconds =

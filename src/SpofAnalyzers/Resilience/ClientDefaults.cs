@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>What every client of the factory gets.</summary>
-/// <param name="Resilience">Sum of it.</param>
-/// <param name="Handlers">What <c>ConfigureHttpClientDefaults</c> puts around a request, outermost first.</param>
-/// <param name="Foreign">A set-up method of another assembly that may add more; null when there is none.</param>
+/// <summary>Represents the defaults that apply to every client of <c>IHttpClientFactory</c>.</summary>
+/// <param name="Resilience">The combined resilience of the defaults.</param>
+/// <param name="Handlers">The handlers that <c>ConfigureHttpClientDefaults</c> adds, outermost first.</param>
+/// <param name="Foreign">A call of a setup method in another assembly that may add more handlers, or null.</param>
 internal sealed record ClientDefaults(
     ResilienceFact Resilience,
     IReadOnlyList<HandlerStep> Handlers,
@@ -12,6 +12,6 @@ internal sealed record ClientDefaults(
 {
     public static ClientDefaults None { get; } = new(ResilienceFact.Nothing, [], null);
 
-    /// <summary>What is left after <c>RemoveAllResilienceHandlers</c>.</summary>
+    /// <summary>Returns the defaults that remain after <c>RemoveAllResilienceHandlers</c>.</summary>
     public ClientDefaults WithoutResilience() => new(ResilienceFact.Nothing, [.. Handlers.Where(h => !h.IsResilience)], null);
 }

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Under which other names a compilation speaks of <c>HttpClient</c> in files that never write it: aliases for all files, and types that
-/// derive from it. Found by syntax alone, so that it may name too much.
+/// Finds the global aliases and subclasses of <c>HttpClient</c>, through which a file can use the type without naming it. Matching
+/// is by syntax only, so it can include unrelated types.
 /// </summary>
 internal sealed class ClientTypeNames
 {
@@ -40,7 +40,7 @@ internal sealed class ClientTypeNames
         }
     }
 
-    /// <summary>True when any file may speak of a client without its name.</summary>
+    /// <summary>True if any file may use <c>HttpClient</c> without naming it.</summary>
     public bool MayBeAnywhere => HasDerived || _aliases.Count > 0;
 
     private bool HasDerived { get; }

@@ -3,21 +3,24 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Work that code took from a queue, or that a message brought. A handler that only notes the failure skips it: the next round has other
-/// work, so this is neither a new try nor a substitute.
+/// Recognizes catch clauses that drop a work item from a queue or message. A clause that only logs the failure skips the item, and
+/// the next iteration processes a different one, so this is neither a retry nor a fallback.
 /// </summary>
 internal static class DequeuedWork
 {
     private static readonly string[] MessageHandlers = [.. MessageConsumers.Interfaces, "ICapSubscribe"];
 
-    /// <summary>True when the failure of the call ends the work in hand, and nothing shows whether that matters.</summary>
+    /// <summary>Returns true if a failure of the call drops the current work item, and the code does not show whether that matters.</summary>
     public static bool IsSkipped(IOperation call, ICatchClauseOperation handler) =>
         handler.Parent is ITryOperation attempt
         && !handler.Handler.HasAwait()
         && !LeavesAnything(attempt.Body)
         && IsLastStepOfWork(attempt, call);
 
-    /// <summary>True when the body writes what outlives it: an older value, or one from the handler, takes its place.</summary>
+    /// <summary>
+    /// Returns true if the body returns a value or assigns outside its own locals. After a failure, an older value or one from the
+    /// catch clause then serves as the fallback.
+    /// </summary>
     private static bool LeavesAnything(IBlockOperation body) =>
         body.InThisFunction()
             .Any(o =>
@@ -50,7 +53,7 @@ internal static class DequeuedWork
         return attempt.EnclosingSymbol()?.ContainingType?.AllInterfaces.Any(i => Array.IndexOf(MessageHandlers, i.Name) >= 0)
             == true;
 
-        // Waiting for the next round does nothing with the work.
+        // Task.Delay and Task.Yield only wait for the next iteration and do not process the item.
         static bool Goes(IOperation next) =>
             next.InThisFunction()
                 .Any(o =>

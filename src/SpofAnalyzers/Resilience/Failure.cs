@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>What a call throws while its server is away. It decides which handler is a fallback.</summary>
+/// <summary>Represents the exceptions that a call throws while its server is unavailable. They determine which catch clauses apply.</summary>
 internal sealed class Failure
 {
     private const int FirstRefitThatWraps = 11;
@@ -10,11 +10,11 @@ internal sealed class Failure
     /// <summary>The full names of the exceptions that the call may throw.</summary>
     public IReadOnlyList<string> Exceptions { get; }
 
-    /// <summary>Of a client without a pipeline: one of these, by its library.</summary>
+    /// <summary>The exceptions of an HTTP, Refit or gRPC client that has no resilience pipeline.</summary>
     public static Failure Usual { get; } =
         new("System.Net.Http.HttpRequestException", "Refit.ApiException", "Grpc.Core.RpcException");
 
-    /// <summary>Refit puts whatever was thrown into an exception of its own. Run with 16.4.0; 9.0 lets the cause through.</summary>
+    /// <summary>The exception in which Refit wraps any failure. Measured with 16.4.0; version 9.0 throws the original exception.</summary>
     public static Failure Wrapped { get; } = new("Refit.ApiRequestException");
 
     public static Failure TimedOut { get; } = new("Polly.Timeout.TimeoutRejectedException");
@@ -23,7 +23,7 @@ internal sealed class Failure
 
     public string Name => Exceptions[0].Substring(Exceptions[0].LastIndexOf('.') + 1);
 
-    /// <summary>Of a method of a Refit interface, in the version that the project references and unless its settings say otherwise.</summary>
+    /// <summary>Returns the exceptions of a Refit interface method, based on the referenced version and the Refit settings.</summary>
     public static Failure OfRefit(FactContext context, CancellationToken cancellationToken) =>
         context.Type(Wrapped.Exceptions[0]) is { } wrapper
         && context.MajorOf(wrapper.ContainingAssembly) >= FirstRefitThatWraps

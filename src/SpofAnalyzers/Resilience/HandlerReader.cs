@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Reads whether a message handler retries, runs a pipeline or answers by itself. Handlers of the compilation are read;
-/// those of the framework do nothing of the kind; any other handler cannot be excluded.
+/// Determines whether an HTTP message handler retries, runs a pipeline or returns a fallback. Handlers in source are analyzed,
+/// framework handlers add no resilience, and any other handler is unknown.
 /// </summary>
 internal static class HandlerReader
 {
@@ -89,7 +89,7 @@ internal static class HandlerReader
         }
         else if (context.Is(type, "Refit.HttpRetryHandler"))
         {
-            // Run with Refit 16.4.0: four requests for a GET, one for a POST.
+            // Measured with Refit 16.4.0: it sends four requests for a GET and one for a POST.
             own = (
                 creation.Arguments.IsEmpty
                     ? ResilienceCombination.Retried with

@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>One call of a builder chain that puts something around the requests of a client.</summary>
+/// <summary>Represents a call in a builder chain that adds a message handler to a client.</summary>
 /// <param name="Call">The call.</param>
-/// <param name="Entry">The call itself, or the wrapper that leads to it: it stands in the code that sets up the client.</param>
-/// <param name="Exits">Calls of methods that return the builder, through which it got here; innermost first.</param>
-/// <param name="Adds">Resilience that it adds; nothing for other handlers.</param>
-/// <param name="IsDiscovery">True for <c>AddServiceDiscovery</c>, which replaces a service's name by the address of one of its instances.</param>
+/// <param name="Entry">The call in the setup code of the client: the call itself, or the wrapper call that leads to it.</param>
+/// <param name="Exits">The calls of the methods that returned the builder on the way to this call, innermost first.</param>
+/// <param name="Adds">The resilience that the handler adds; <see cref="ResilienceFact.Nothing"/> for other handlers.</param>
+/// <param name="IsDiscovery">True for <c>AddServiceDiscovery</c>, which replaces a service name with an instance address.</param>
 internal sealed record HandlerStep(
     IInvocationOperation Call,
     IInvocationOperation Entry,
@@ -21,15 +21,16 @@ internal sealed record HandlerStep(
 
     public bool IsResilience => Method is "AddStandardResilienceHandler" or "AddStandardHedgingHandler" or "AddResilienceHandler";
 
-    /// <summary>True when it certainly sends a request again, whatever makes it do so.</summary>
+    /// <summary>True if the handler is known to resend requests, through retries or hedging.</summary>
     public bool Repeats => Adds.HasHedging == true || (Adds.HasRetry == true && Adds.Retries != 0);
 
-    /// <summary>Requests that it makes of one at most; null when the code does not say.</summary>
+    /// <summary>The maximum number of requests that the handler sends for one call, or null if unknown.</summary>
     public int? Attempts => Adds.HasHedging == true && Adds.HasRetry != true ? 2 : Adds.Retries + 1;
 
     /// <summary>
-    /// True when this one, which is added first, is sure to be there where the other is: both in the code of one member that sets up the client, or
-    /// this one in a method that returns the builder to the code of the other. What another branch or another member adds may be an alternative.
+    /// Returns true if this handler, which is added first, is always present together with <paramref name="inner"/>. That holds if one
+    /// member adds both, or if this one is added in a method that returns the builder to the code that adds the other. Handlers from
+    /// another branch or member may be alternatives.
     /// </summary>
     public bool IsAround(HandlerStep inner)
     {
@@ -58,7 +59,7 @@ internal sealed record HandlerStep(
             ? member
             : node.SyntaxTree.GetRoot();
 
-    /// <summary>Adds the member to the handlers of a chain when it is one, and takes away what it removes.</summary>
+    /// <summary>Applies a builder call to a list of handlers: adds its handler, or removes the handlers that it clears.</summary>
     public static void Take(BuilderMember member, ChainResilience effect, List<HandlerStep> handlers, FactContext context)
     {
         if (effect.RemovesAll)

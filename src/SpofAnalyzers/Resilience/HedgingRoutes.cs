@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>Hosts that a hedging handler asks in place of the client's own address: when one is away, the next is asked.</summary>
-/// <param name="Hosts">One for each group, in the order in which they stand.</param>
-/// <param name="UnknownReason">Why it is not known which hosts these are, or whether one stands in for another.</param>
+/// <summary>Represents the hosts that a hedging handler calls instead of the client's address, each a fallback for the previous.</summary>
+/// <param name="Hosts">One host per endpoint group, in source order.</param>
+/// <param name="UnknownReason">The reason why the hosts or their failover order are unknown, or null if they are known.</param>
 internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? UnknownReason)
 {
-    /// <summary>The routes that a call on a client's builder states; null when it states none, so that every attempt goes to one host.</summary>
+    /// <summary>Returns the routes that a builder call configures, or null if it configures none and all attempts go to one host.</summary>
     public static HedgingRoutes? Read(IInvocationOperation member, FactContext context, CancellationToken cancellationToken)
     {
         if (
@@ -24,11 +24,20 @@ internal sealed record HedgingRoutes(IReadOnlyList<AddressFact> Hosts, string? U
         var routing = body.InThisFunction()
             .OfType<IInvocationOperation>()
             .FirstOrDefault(i => i.TargetMethod.Name is "ConfigureOrderedGroups" or "ConfigureWeightedGroups");
-        return routing is null ? null
-            : routing.Arguments.Argument("configure") is { } groups
-            && SourceBodies.BodiesInCompilation(context).OfDelegate(groups, cancellationToken) is { } stated
-                ? Read(stated, context, cancellationToken)
-            : Unknown("its hosts come from a configuration section or a delegate that is passed in");
+        if (routing is null)
+        {
+            return null;
+        }
+
+        if (
+            routing.Arguments.Argument("configure") is not { } groups
+            || SourceBodies.BodiesInCompilation(context).OfDelegate(groups, cancellationToken) is not { } groupsBody
+        )
+        {
+            return Unknown("its hosts come from a configuration section or a delegate that is passed in");
+        }
+
+        return Read(groupsBody, context, cancellationToken);
     }
 
     private static HedgingRoutes Read(IOperation groups, FactContext context, CancellationToken cancellationToken)

@@ -3,14 +3,14 @@ using System.Runtime.CompilerServices;
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Where one file mentions names that matter for HTTP: found once per file from its tokens, kept as long as the file does not
-/// change. Nothing is bound here.
+/// Holds the positions of HTTP-related names in one file. They are found from tokens, without binding, and are cached for the
+/// lifetime of the syntax tree.
 /// </summary>
 internal sealed class HttpMentions
 {
     private static readonly ConditionalWeakTable<SyntaxTree, HttpMentions> Cache = new();
 
-    /// <summary>A file without any of these in its text has no mention; cheaper than its tokens.</summary>
+    /// <summary>Substrings that a relevant file must contain. Searching the text is cheaper than visiting the tokens.</summary>
     private static readonly string[] Needles = ["Http", "RestService", "AddRefit", "Grpc", "ServiceDefaults"];
 
     private static readonly HashSet<string> RegistrationNames = new(StringComparer.Ordinal)
@@ -47,10 +47,13 @@ internal sealed class HttpMentions
 
     private static HttpMentions None { get; } = new([], [], [], [], [], null);
 
-    /// <summary>Positions of <c>AddHttpClient</c> and the like.</summary>
+    /// <summary>The positions of client registrations, such as <c>AddHttpClient</c>.</summary>
     public IReadOnlyList<int> Registrations { get; }
 
-    /// <summary>Positions of <c>new HttpClient</c> (the keyword), <c>CreateClient</c>, <c>RestService.For</c>, <c>GrpcChannel.ForAddress</c>.</summary>
+    /// <summary>
+    /// The positions of <c>new HttpClient</c> (the keyword), <c>CreateClient</c>, <c>RestService.For</c> and
+    /// <c>GrpcChannel.ForAddress</c>.
+    /// </summary>
     public IReadOnlyList<int> Constructions { get; }
 
     /// <summary>Positions of method names that send a request.</summary>
@@ -59,12 +62,12 @@ internal sealed class HttpMentions
     /// <summary>Positions of <c>BaseAddress</c> and <c>Timeout</c> on the left of an assignment.</summary>
     public IReadOnlyList<int> Settings { get; }
 
-    /// <summary>Positions of <c>ConfigureHttpClientDefaults</c> and of called names that may wrap it.</summary>
+    /// <summary>The positions of <c>ConfigureHttpClientDefaults</c> and of calls whose names suggest that they wrap it.</summary>
     public IReadOnlyList<int> Wrappers { get; }
 
     /// <summary>
-    /// Position of a name through which a file reaches into the handlers of every client (<c>IHttpMessageHandlerBuilderFilter</c>),
-    /// when the file also speaks of resilience.
+    /// The position of a name that can change the handlers of every client, such as <c>IHttpMessageHandlerBuilderFilter</c>. Null if
+    /// there is none, or if the file does not mention resilience.
     /// </summary>
     public int? HandlerHook { get; }
 
@@ -83,7 +86,7 @@ internal sealed class HttpMentions
         return Cache.GetValue(tree, _ => read);
     }
 
-    /// <summary>The mentions of a file in a compilation whose files may speak of clients by other names; not kept.</summary>
+    /// <summary>Returns the mentions in a file, including aliases of <c>HttpClient</c>. With aliases, the result is not cached.</summary>
     public static HttpMentions MentionsInFile(SyntaxTree tree, ClientTypeNames names, CancellationToken cancellationToken) =>
         names.MayBeAnywhere ? Read(tree, names, cancellationToken) : MentionsInFile(tree, cancellationToken);
 
@@ -112,7 +115,7 @@ internal sealed class HttpMentions
         return scan.Result();
     }
 
-    /// <summary>Sorts the tokens of one file.</summary>
+    /// <summary>Classifies the tokens of one file and collects their positions.</summary>
     private sealed class Scan(bool speaksOfResilience, ClientTypeNames? names, bool mentionsClient)
     {
         private readonly List<int> _registrations = [];
@@ -199,7 +202,7 @@ internal sealed class HttpMentions
             }
         }
 
-        /// <summary>A <c>new()</c> whose type only binding tells is looked at: the file speaks of clients.</summary>
+        /// <summary>Returns true if the expression may create an <c>HttpClient</c>. This includes a <c>new()</c> that needs binding.</summary>
         private bool CreatesClient(SyntaxNode? creation) =>
             creation switch
             {

@@ -1,14 +1,14 @@
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Tells, by names alone, whether a program ends some of its calls earlier than their clients do: with a token that expires, a time limit of
-/// each request, or a timeout given to a command. Which calls these are is not followed, so the limits of all are then upper bounds.
+/// Detects, by name only, whether a program ends some calls before the client timeout: with an expiring token, a request timeout or
+/// a command timeout. The affected calls are not identified, so all client timeouts then become upper bounds.
 /// </summary>
 internal static class OwnDeadlines
 {
     private static readonly string[] Calls = ["CancelAfter", "AddRequestTimeouts", "WithRequestTimeout", "SetCommandTimeout"];
 
-    /// <summary>How a gRPC call gets a deadline; without one it has none.</summary>
+    /// <summary>The identifiers that can give a gRPC call a deadline. By default, a gRPC call has none.</summary>
     private static readonly string[] OfGrpc =
     [
         "deadline",
@@ -22,7 +22,7 @@ internal static class OwnDeadlines
     public static bool In(IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) =>
         trees.Any(t => In(t, cancellationToken));
 
-    /// <summary>True when some gRPC calls may have a deadline.</summary>
+    /// <summary>Returns true if some gRPC calls may have a deadline.</summary>
     public static bool OfGrpcIn(IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) =>
         trees.Any(t =>
             TreeSummary.SummaryOfFile(t, cancellationToken) is var summary && Array.Exists(OfGrpc, summary.MayMention)

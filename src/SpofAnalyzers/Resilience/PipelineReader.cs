@@ -5,13 +5,13 @@ internal static class PipelineReader
 {
     private const int DefaultRetries = 3;
 
-    /// <summary>Strategies that a <c>configure</c> delegate adds; an empty delegate adds nothing.</summary>
+    /// <summary>Returns the strategies that a <c>configure</c> delegate adds. An empty delegate adds none.</summary>
     public static ResilienceFact ReadDelegate(IOperation configure, FactContext context, CancellationToken cancellationToken) =>
         SourceBodies.BodiesInCompilation(context).OfDelegate(configure, cancellationToken) is { } body
             ? ReadBody(body, context, new FlowWalk(), cancellationToken)
             : ResilienceCombination.Unreadable(configure.Syntax.GetLocation());
 
-    /// <summary>Strategies of <c>new ResiliencePipelineBuilder().AddX().AddY()</c>, a chain or a local that was added to.</summary>
+    /// <summary>Returns the strategies that are added to a <c>ResiliencePipelineBuilder</c>, in a call chain or through a local.</summary>
     public static ResilienceFact ReadBuilder(
         IOperation builder,
         FactContext context,
@@ -23,7 +23,7 @@ internal static class PipelineReader
         var current = builder.Core();
         while (current is IInvocationOperation link)
         {
-            // What is added last stands innermost.
+            // The strategy that is added last is the innermost.
             sum = Strategy(link, context, walk, cancellationToken).And(sum);
             if (link.Receiver() is not { } receiver)
             {
@@ -102,7 +102,7 @@ internal static class PipelineReader
         return sum;
     }
 
-    /// <summary>Calls in the order in which they run: of a chain the first one first, although it stands inside of the others.</summary>
+    /// <summary>Returns the invocations in execution order. The first call of a chain comes first, although it is nested deepest.</summary>
     private static IEnumerable<IInvocationOperation> AsAdded(IEnumerable<IOperation> operations) =>
         operations.OfType<IInvocationOperation>().OrderBy(i => i.NameLocation().SourceSpan.Start);
 
@@ -167,7 +167,7 @@ internal static class PipelineReader
             return strategy.At(here);
         }
 
-        // A wrapper of this compilation is read; one of another assembly could do anything.
+        // A wrapper in source is analyzed. A wrapper in another assembly can add any strategy.
         var unreadable = ResilienceCombination.Unreadable(here);
         return SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken) is { } body
             ? walk.Follow(() => ReadBody(body, context, walk, cancellationToken), unreadable)

@@ -1,15 +1,15 @@
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Reads what a Polly 7 policy or a Polly 8 pipeline does from the expression that builds it; the expression is followed
-/// through locals, fields and methods of the compilation. What cannot be followed is unreadable, never nothing.
+/// Reads the strategies of a Polly 7 policy or a Polly 8 pipeline from the expression that builds it. The expression is followed
+/// through locals, fields and methods in source. If it cannot be followed, the result is unknown rather than empty.
 /// </summary>
 internal static class PolicyReader
 {
     public static ResilienceFact Read(IOperation value, FactContext context, CancellationToken cancellationToken) =>
         Read(value, context, new FlowWalk(), cancellationToken).At(value.Syntax.GetLocation());
 
-    /// <summary>Reads what a delegate that returns policies (a selector) may return.</summary>
+    /// <summary>Reads the policies that a policy selector delegate may return.</summary>
     public static ResilienceFact ReadReturned(IOperation function, FactContext context, CancellationToken cancellationToken) =>
         ReadReturned(function, context, new FlowWalk(), cancellationToken).At(function.Syntax.GetLocation());
 
@@ -120,13 +120,16 @@ internal static class PolicyReader
             return ResilienceCombination.Present;
         }
 
-        // AsAsyncPolicy, WithPolicyKey and the like hand on what they are called on.
+        // AsAsyncPolicy, AsPolicy and WithPolicyKey return the policy that they are called on.
         return invocation.Receiver() is { } receiver && name is "AsAsyncPolicy" or "AsPolicy" or "WithPolicyKey"
             ? Read(receiver, context, walk, cancellationToken)
             : ResilienceCombination.Unreadable(invocation.Syntax.GetLocation());
     }
 
-    /// <summary>As counted, or as many as there are pauses, in a list or made by a library (<c>Backoff.DecorrelatedJitterBackoffV2(…, retryCount: 5)</c>).</summary>
+    /// <summary>
+    /// Returns the retry count, or null if it is unknown. The count is an argument, the length of a list of delays, or an argument of a
+    /// helper such as <c>Backoff.DecorrelatedJitterBackoffV2(…, retryCount: 5)</c>.
+    /// </summary>
     private static int? Retries(IInvocationOperation retry)
     {
         if (retry.TargetMethod.Parameters.All(p => p.Name is not ("retryCount" or "sleepDurations")))

@@ -1,19 +1,19 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>How pieces of resilience add up around one client.</summary>
+/// <summary>Creates and combines the <see cref="ResilienceFact"/> values of the strategies around one client.</summary>
 internal static class ResilienceCombination
 {
-    /// <summary>Something is there, what it is cannot be read.</summary>
+    /// <summary>Creates a fact for code that may add resilience but cannot be analyzed.</summary>
     public static ResilienceFact Unreadable(Location location) => new() { IsPresentOrUnknown = true, Locations = [location] };
 
-    /// <summary>A strategy of which only its presence matters (rate limiter, bulkhead, cache).</summary>
+    /// <summary>A strategy without tracked details, such as a rate limiter, bulkhead or cache.</summary>
     public static ResilienceFact Present { get; } = ResilienceFact.Nothing with { IsPresentOrUnknown = true };
 
-    /// <summary>A loop that tries again, nobody knows how often.</summary>
+    /// <summary>A retry strategy with an unknown number of retries.</summary>
     public static ResilienceFact Retried { get; } = Present with { HasRetry = true };
 
-    /// <summary>A time limit around one attempt or several, whatever is inside of it.</summary>
-    /// <param name="seconds">Null when the code does not show it.</param>
+    /// <summary>Creates a fact for a timeout around one or more attempts.</summary>
+    /// <param name="seconds">The timeout in seconds, or null if it is unknown.</param>
     public static ResilienceFact TimeLimit(double? seconds) =>
         Present with
         {
@@ -45,7 +45,7 @@ internal static class ResilienceCombination
             LimitSeconds = 12,
         };
 
-    /// <summary>Both around the same call: what one has, the pair has; retries multiply.</summary>
+    /// <summary>Combines two nested strategies. The result has every feature of either, and their attempts multiply.</summary>
     public static ResilienceFact And(this ResilienceFact outer, ResilienceFact inner) =>
         new()
         {
@@ -54,18 +54,9 @@ internal static class ResilienceCombination
             HasCircuitBreaker = Either(outer.HasCircuitBreaker, inner.HasCircuitBreaker),
             HasHedging = Either(outer.HasHedging, inner.HasHedging),
             HasFallback = Either(outer.HasFallback, inner.HasFallback),
-            Retries =
-                outer.HasRetry == true && inner.HasRetry == true ? ((outer.Retries + 1) * (inner.Retries + 1)) - 1
-                : outer.HasRetry == true ? outer.Retries
-                : inner.Retries,
-            TimeoutSeconds =
-                outer.TimeoutSeconds is { } a && inner.TimeoutSeconds is { } b
-                    ? Math.Min(a, b)
-                    : outer.TimeoutSeconds ?? inner.TimeoutSeconds,
-            RetryRatio =
-                outer.RetryRatio is null && inner.RetryRatio is null
-                    ? null
-                    : Ratio(outer) + Ratio(inner) + (Ratio(outer) * Ratio(inner)),
+            Retries = CombineRetries(outer, inner),
+            TimeoutSeconds = GetShorterTimeout(outer.TimeoutSeconds, inner.TimeoutSeconds),
+            RetryRatio = CombineRetryRatios(outer, inner),
             LimitSeconds = Limit(outer, inner),
             SparesUnsafe =
                 (outer.SparesUnsafe || outer.HasRetry == false)
@@ -75,17 +66,22 @@ internal static class ResilienceCombination
             Locations = inner.Locations.Count == 0 ? outer.Locations : [.. outer.Locations, .. inner.Locations],
         };
 
-    /// <summary>One of the two, chosen at run time: a strategy counts when either has it.</summary>
-    public static ResilienceFact Or(this ResilienceFact first, ResilienceFact second) =>
-        first.And(second) with
+    /// <summary>Combines two alternatives that are chosen at run time. The result has every feature of either.</summary>
+    public static ResilienceFact Or(this ResilienceFact first, ResilienceFact second)
+    {
+        var retries = first.HasRetry == true && second.HasRetry == true ? null : first.Retries ?? second.Retries;
+        var totalTimeoutSeconds = first.LimitSeconds == second.LimitSeconds ? first.LimitSeconds : null;
+        var retryRatio = first.RetryRatio == second.RetryRatio ? first.RetryRatio : null;
+        return first.And(second) with
         {
-            Retries = first.HasRetry == true && second.HasRetry == true ? null : first.Retries ?? second.Retries,
-            LimitSeconds = first.LimitSeconds == second.LimitSeconds ? first.LimitSeconds : null,
-            RetryRatio = first.RetryRatio == second.RetryRatio ? first.RetryRatio : null,
+            Retries = retries,
+            LimitSeconds = totalTimeoutSeconds,
+            RetryRatio = retryRatio,
             SparesUnsafe = first.SparesUnsafe && second.SparesUnsafe,
         };
+    }
 
-    /// <summary>One of several, chosen at run time; unreadable when none of them is known.</summary>
+    /// <summary>Combines alternatives that are chosen at run time. The result is unknown if there are none.</summary>
     public static ResilienceFact OneOf(this IEnumerable<ResilienceFact> choices, IOperation use)
     {
         ResilienceFact? sum = null;
@@ -97,7 +93,7 @@ internal static class ResilienceCombination
         return sum ?? Unreadable(use.Syntax.GetLocation());
     }
 
-    /// <summary>Reads each origin of a value and returns one of them. The result is unreadable if the search is cut short.</summary>
+    /// <summary>Reads each origin of a value and combines them as alternatives. A search that is cut short adds an unknown one.</summary>
     public static ResilienceFact ReadOneOf(
         this FlowSearch<IOperation> origins,
         Func<IOperation, ResilienceFact> read,
@@ -113,26 +109,56 @@ internal static class ResilienceCombination
     public static ResilienceFact At(this ResilienceFact fact, Location location) =>
         fact.IsPresentOrUnknown ? fact with { Locations = [location] } : fact;
 
+    private static int? CombineRetries(ResilienceFact outer, ResilienceFact inner)
+    {
+        if (outer.HasRetry != true)
+        {
+            return inner.Retries;
+        }
+
+        return inner.HasRetry == true ? ((outer.Retries + 1) * (inner.Retries + 1)) - 1 : outer.Retries;
+    }
+
+    private static double? GetShorterTimeout(double? outer, double? inner) =>
+        outer is { } first && inner is { } second ? Math.Min(first, second) : outer ?? inner;
+
+    private static double? CombineRetryRatios(ResilienceFact outer, ResilienceFact inner)
+    {
+        if (outer.RetryRatio is null && inner.RetryRatio is null)
+        {
+            return null;
+        }
+
+        var outerRatio = GetRetriesPerCall(outer);
+        var innerRatio = GetRetriesPerCall(inner);
+        return outerRatio + innerRatio + (outerRatio * innerRatio);
+    }
+
     /// <summary>
-    /// The outer one repeats the inner one up to its own limit: min(L₁, n₁ · L₂). A retry alone has no limit, a timeout alone makes one attempt, and
-    /// every handler is one of these or such a sum of them.
+    /// Returns the total timeout of nested strategies: min(outer timeout, outer attempts × inner timeout). A retry alone has an
+    /// infinite timeout, a timeout alone makes one attempt, and every handler is a combination of these.
     /// </summary>
     private static double? Limit(ResilienceFact outer, ResilienceFact inner)
     {
-        var attempts =
-            outer.HasRetry == false ? 1
-            : outer.HasRetry == true ? outer.Retries + 1
-            : null;
-        return inner.LimitSeconds == double.PositiveInfinity ? outer.LimitSeconds
-            : outer.LimitSeconds is { } limit && attempts * inner.LimitSeconds is { } repeated ? Math.Min(limit, repeated)
+        if (inner.LimitSeconds == double.PositiveInfinity)
+        {
+            return outer.LimitSeconds;
+        }
+
+        int? attempts = outer.HasRetry switch
+        {
+            false => 1,
+            true => outer.Retries + 1,
+            null => null,
+        };
+        return outer.LimitSeconds is { } limit && attempts * inner.LimitSeconds is { } repeated
+            ? Math.Min(limit, repeated)
             : null;
     }
 
-    private static bool? Either(bool? a, bool? b) =>
-        a == true || b == true ? true
-        : a is null || b is null ? null
-        : false;
+    /// <summary>Returns the three-valued OR of two flags, where null means unknown.</summary>
+    private static bool? Either(bool? a, bool? b) => a | b;
 
-    /// <summary>Retries for each call when all fail.</summary>
-    private static double? Ratio(ResilienceFact fact) => fact.HasRetry == true ? fact.RetryRatio ?? fact.Retries : 0;
+    /// <summary>Returns the average number of retries per call when every attempt fails.</summary>
+    private static double? GetRetriesPerCall(ResilienceFact fact) => fact.HasRetry == true ? fact.RetryRatio ?? fact.Retries : 0;
 }

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Resilience;
 
 /// <summary>
-/// Resilience that a compilation gives to every client of the factory, wherever it stands: <c>ConfigureHttpClientDefaults</c>, also in
-/// set-up methods of other projects that it calls, and set-up methods of unknown source that by their name may do the same.
+/// Finds the resilience that applies to every client of <c>IHttpClientFactory</c>. It comes from <c>ConfigureHttpClientDefaults</c>,
+/// in this project or in the setup methods that it calls. A setup method without source counts if its name suggests such defaults.
 /// </summary>
 internal static class ResilienceDefaults
 {
@@ -153,7 +153,7 @@ internal static class ResilienceDefaults
         }
     }
 
-    /// <summary>True for a set-up method, of a library that is not at hand, that by its name may give resilience to every client.</summary>
+    /// <summary>Returns true for an unbound setup call whose name suggests that it adds resilience to every client.</summary>
     private static bool MayConfigure(
         InvocationExpressionSyntax call,
         SemanticModel model,
@@ -171,7 +171,9 @@ internal static class ResilienceDefaults
             )
         );
 
-    /// <summary>Their set-up methods are known: none of them touches the clients (<c>AddResiliencePipeline</c>, <c>AddAuthorizationPolicy…</c>).</summary>
+    /// <summary>
+    /// Returns true for Microsoft and Polly assemblies. Their setup methods, such as <c>AddResiliencePipeline</c>, do not affect clients.
+    /// </summary>
     private static bool IsKnownLibrary(IMethodSymbol method)
     {
         var assembly = method.ContainingAssembly?.Name ?? "";
@@ -210,10 +212,14 @@ internal static class ResilienceDefaults
         {
             var effect = ChainResilience.Read(member, context, cancellationToken);
             HandlerStep.Take(member, effect, handlers, context);
-            sum =
-                effect.RemovesAll ? ResilienceFact.Nothing
-                : effect.Adds is { } adds ? sum.And(adds)
-                : sum;
+            if (effect.RemovesAll)
+            {
+                sum = ResilienceFact.Nothing;
+            }
+            else if (effect.Adds is { } added)
+            {
+                sum = sum.And(added);
+            }
         }
 
         return sum;
@@ -228,7 +234,7 @@ internal static class ResilienceDefaults
             _ => null,
         };
 
-    /// <summary>What was found so far.</summary>
+    /// <summary>Accumulates the defaults during the search.</summary>
     private sealed class Found
     {
         public ResilienceFact Resilience { get; private set; } = ResilienceFact.Nothing;

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>What surrounds a client, and where it is said. Null means that the code does not show it.</summary>
+/// <summary>Describes the resilience strategies of a client and their source locations. A null property is unknown.</summary>
 internal sealed record ResilienceFact
 {
     public static ResilienceFact Nothing { get; } =
@@ -26,22 +26,22 @@ internal sealed record ResilienceFact
 
     public int? Retries { get; init; }
 
-    /// <summary>Retries for each call that a budget allows when many fail; null without one.</summary>
+    /// <summary>The retries per call that a retry budget allows when many calls fail, or null if there is no budget.</summary>
     public double? RetryRatio { get; init; }
 
-    /// <summary>Longest time for one attempt.</summary>
+    /// <summary>The timeout of one attempt, in seconds.</summary>
     public double? TimeoutSeconds { get; init; }
 
     /// <summary>
-    /// Longest time for a call with all its attempts, the pauses between them aside: infinite where nothing ends it, null where the code does not
-    /// show it.
+    /// The timeout in seconds of a call with all its attempts, excluding the delays between them. It is infinite if there is no
+    /// timeout, and null if unknown.
     /// </summary>
     public double? LimitSeconds { get; init; }
 
-    /// <summary>True when the retries leave out POST, PUT, PATCH and DELETE.</summary>
+    /// <summary>True if POST, PUT, PATCH and DELETE requests are not retried.</summary>
     public bool SparesUnsafe { get; init; }
 
-    /// <summary>True when it is shown or cannot be excluded (a wrapper from another assembly): a rule must then stay silent.</summary>
+    /// <summary>True if resilience is present or cannot be ruled out, as with an external wrapper. Rules then report nothing.</summary>
     public bool IsPresentOrUnknown { get; init; }
 
     public IReadOnlyList<Location> Locations { get; init; } = [];

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Resilience;
 
-/// <summary>Names that speak of resilience; they decide only where the source cannot be read.</summary>
+/// <summary>Recognizes names that suggest resilience. These heuristics apply only if the source is unavailable.</summary>
 internal static class ResilienceNames
 {
     private static readonly string[] Words =
@@ -18,7 +18,7 @@ internal static class ResilienceNames
 
     public static bool Speaks(string name) => Array.Exists(Words, w => name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 
-    /// <summary>Wrappers of the service-defaults kind (<c>AddServiceDefaults</c>, <c>AddContosoServiceDefaults</c>).</summary>
+    /// <summary>Returns true for names such as <c>AddServiceDefaults</c> and <c>AddContosoServiceDefaults</c>.</summary>
     public static bool IsServiceDefaults(string name) => name.IndexOf("ServiceDefaults", StringComparison.Ordinal) >= 0;
 
     /// <summary>Returns true for a method of a client builder that protects no call.</summary>

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.State;
 
 /// <summary>
-/// Where the locals of one body get their content from: assignments, out arguments, loops and patterns, and what is put into them later
-/// (<c>cart.Items.Add(item)</c>). Order is ignored: whatever may reach a local belongs to it.
+/// Records the values that flow into the locals of one body: through assignments, out arguments, loops and patterns, and through
+/// later mutations such as <c>cart.Items.Add(item)</c>. The analysis is flow-insensitive.
 /// </summary>
 internal sealed class BodyFlow
 {
@@ -20,24 +20,25 @@ internal sealed class BodyFlow
         }
     }
 
-    /// <summary>Values that are assigned to the local.</summary>
+    /// <summary>Returns the values that are assigned to the local.</summary>
     public IReadOnlyList<IOperation> Sources(ILocalSymbol local) => _sources.TryGetValue(local, out var sources) ? sources : [];
 
-    /// <summary>Values that are put into the object behind the local after it exists.</summary>
+    /// <summary>Returns the values that are stored into the object that the local refers to, after its creation.</summary>
     public IReadOnlyList<IOperation> Content(ILocalSymbol local) => _content.TryGetValue(local, out var content) ? content : [];
 
-    /// <summary>The values that an operation puts into the object it is called on or assigned to, and that object; null for any other operation.</summary>
+    /// <summary>
+    /// Returns the object that a call or assignment mutates and the values it stores, or null if it stores none.
+    /// </summary>
     public static (IOperation Target, IEnumerable<IOperation> Values)? Mutation(IOperation operation)
     {
         switch (operation)
         {
             case IInvocationOperation { Instance: { } instance } call when instance.Type is not null:
                 var name = call.TargetMethod.Name;
-                if (
-                    ContainerOperations.IsReceiver(instance.Type)
-                        ? ContainerOperations.OperationOfMethod(name) is ContainerOperation.Insert or ContainerOperation.Update
-                        : StoringMethod.StoresAnArgument(call.TargetMethod)
-                )
+                var storesArguments = ContainerOperations.IsReceiver(instance.Type)
+                    ? ContainerOperations.OperationOfMethod(name) is ContainerOperation.Insert or ContainerOperation.Update
+                    : StoringMethod.StoresAnArgument(call.TargetMethod);
+                if (storesArguments)
                 {
                     return (
                         instance,
@@ -59,7 +60,7 @@ internal sealed class BodyFlow
         }
     }
 
-    /// <summary>The local at the start of a member path (<c>cart</c> of <c>cart.Items</c>), or null.</summary>
+    /// <summary>Returns the local at the start of a member path (<c>cart</c> in <c>cart.Items</c>), or null.</summary>
     public static ILocalSymbol? RootLocal(IOperation operation)
     {
         while (true)

@@ -1,11 +1,13 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>One piece of executable code: a method, an accessor, an initializer or a top-level program.</summary>
+/// <summary>Represents the executable code of a method, an accessor, an initializer or a top-level program.</summary>
 /// <param name="Owner">The method, field or property that the code belongs to.</param>
-/// <param name="Operations">Roots of its operations.</param>
+/// <param name="Operations">The root operations of the code.</param>
 internal sealed record CodeBody(ISymbol Owner, ImmutableArray<IOperation> Operations)
 {
-    /// <summary>The executable syntax around a node (body of a member, initializer, whole top-level program), or null outside of code.</summary>
+    /// <summary>
+    /// Returns the member body, initializer or top-level program that contains a node, or null if there is none.
+    /// </summary>
     public static SyntaxNode? RootAround(SyntaxNode node)
     {
         for (var n = node; n is not null; n = n.Parent)
@@ -33,7 +35,7 @@ internal sealed record CodeBody(ISymbol Owner, ImmutableArray<IOperation> Operat
         return null;
     }
 
-    /// <summary>Binds what <see cref="RootAround"/> found; null when the code does not bind.</summary>
+    /// <summary>Binds a root that <see cref="RootAround"/> returned. Returns null if the code cannot be bound.</summary>
     public static CodeBody? Bind(SyntaxNode root, SemanticModel model, CancellationToken cancellationToken)
     {
         var owner = root switch
@@ -48,6 +50,6 @@ internal sealed record CodeBody(ISymbol Owner, ImmutableArray<IOperation> Operat
             : null;
     }
 
-    /// <summary>The member that a person would name: the property of an accessor, the method around a local function.</summary>
+    /// <summary>Returns the property or event of an accessor. Returns any other symbol unchanged.</summary>
     public static ISymbol Named(ISymbol owner) => owner is IMethodSymbol { AssociatedSymbol: { } property } ? property : owner;
 }

@@ -1,26 +1,27 @@
 namespace SpofAnalyzers.State;
 
+/// <summary>Specifies how a method changes a collection.</summary>
 internal enum ContainerOperation
 {
     None,
 
-    /// <summary>A new item, or the value of a key put over the old one.</summary>
+    /// <summary>Adds an item, or overwrites the value of a key.</summary>
     Insert,
 
-    /// <summary>A factory runs for a missing key.</summary>
+    /// <summary>Adds a value only if its key is missing.</summary>
     GetOrAdd,
 
-    /// <summary>The value of a key is replaced by one made from it.</summary>
+    /// <summary>Replaces the value of a key with one that is derived from it.</summary>
     Update,
 
-    /// <summary>One item leaves.</summary>
+    /// <summary>Removes or consumes individual items.</summary>
     Remove,
 
-    /// <summary>All items leave.</summary>
+    /// <summary>Removes all items.</summary>
     Clear,
 }
 
-/// <summary>What the methods of containers do, by name: the receiver is known to be a container.</summary>
+/// <summary>Classifies collection methods by name. The caller must check that the receiver is a collection.</summary>
 internal static class ContainerOperations
 {
     public static ContainerOperation OperationOfMethod(string method)
@@ -81,10 +82,12 @@ internal static class ContainerOperations
         }
     }
 
-    /// <summary>Reads that hand out the present value of a key.</summary>
+    /// <summary>Returns true if the method reads the current value of a key or tests whether it is present.</summary>
     public static bool IsLookup(string method) => method is "TryGetValue" or "ContainsKey" or "GetValueOrDefault" or "Contains";
 
-    /// <summary>True for channel ends and the container itself: places where an operation's name has its meaning.</summary>
+    /// <summary>
+    /// Returns true for a mutable collection, channel reader or channel writer, whose methods can be classified.
+    /// </summary>
     public static bool IsReceiver(ITypeSymbol? type) =>
         type is not null && (StateContainer.ContainerOfType(type) is not null || IsChannelEnd(type));
 
@@ -93,7 +96,7 @@ internal static class ContainerOperations
 
     public static bool IsBaseClassLibrary(ITypeSymbol type) => type.IsInNamespace("System");
 
-    /// <summary>A channel that throws away what does not fit is meant to lose items: telemetry.</summary>
+    /// <summary>Returns true if the type configures a channel to drop items when full, so losing items is intended.</summary>
     public static bool DropsItems(INamedTypeSymbol owner, CancellationToken cancellationToken) =>
         owner.DeclaringSyntaxReferences.Any(r => MentionsDrop(r.GetSyntax(cancellationToken)));
 

@@ -3,12 +3,12 @@ using System.Collections.Concurrent;
 namespace SpofAnalyzers.State;
 
 /// <summary>
-/// Tells the system's own data from plumbing: an element is domain content when it contains a type that the system declares and
-/// that is no enum, no handle (disposable, interface, holder of a stream or socket) and no metadata or behaviour.
+/// Distinguishes domain data from infrastructure. A domain type is a class or struct that the application declares and that is
+/// not disposable and does not hold a stream, socket, service or other infrastructure object.
 /// </summary>
 internal sealed class DomainContent(FactContext context)
 {
-    /// <summary>Members of these types tie their owner to this process: it could not live elsewhere, so it is no lost data.</summary>
+    /// <summary>The types that tie their owner to the current process. Such an owner cannot be stored elsewhere.</summary>
     private static readonly HashSet<string> PlumbingNames = new(StringComparer.Ordinal)
     {
         "Stream",
@@ -80,21 +80,21 @@ internal sealed class DomainContent(FactContext context)
 
     private readonly ConcurrentDictionary<IAssemblySymbol, bool> _ownAssemblies = new(SymbolEqualityComparer.Default);
 
-    /// <summary>The first domain type inside the element type, or null.</summary>
+    /// <summary>Returns the first domain type among the type and its nested element types, or null if there is none.</summary>
     public INamedTypeSymbol? Find(ITypeSymbol type) =>
         new FlowSearch<ITypeSymbol>([Unwrap(type)], t => GetElementTypes(t).Select(Unwrap))
             .GetNodes()
             .OfType<INamedTypeSymbol>()
             .FirstOrDefault(t => !t.IsTupleType && IsOwn(t) && IsData(t));
 
-    /// <summary>True for types that carry no data of their own: delegates, reflection, locks, clients, streams and the like.</summary>
+    /// <summary>Returns true for types that hold no data, such as delegates, reflection types, locks and streams.</summary>
     public static bool IsPlumbing(ITypeSymbol type) =>
         type.TypeKind is TypeKind.Delegate or TypeKind.Pointer or TypeKind.FunctionPointer
         || type.SpecialType == SpecialType.System_Object
         || (!IsCollectionInterface(type) && type.TypeKind == TypeKind.Interface)
         || InheritsPlumbing(type);
 
-    /// <summary>True when the type carries information that only the caller has: not a number, a time, a flag.</summary>
+    /// <summary>Returns true if the type can carry caller data. Numbers, times, flags, enums and infrastructure cannot.</summary>
     public static bool IsInformation(ITypeSymbol type)
     {
         type = Unwrap(type);
@@ -108,15 +108,15 @@ internal sealed class DomainContent(FactContext context)
     public static bool IsNumber(ITypeSymbol type) =>
         type.SpecialType is >= SpecialType.System_SByte and <= SpecialType.System_Double;
 
-    /// <summary>The type under <c>T?</c>.</summary>
+    /// <summary>Returns <c>T</c> for <c>Nullable&lt;T&gt;</c>, and any other type unchanged.</summary>
     public static ITypeSymbol Unwrap(ITypeSymbol type) =>
         type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable
             ? nullable.TypeArguments[0]
             : type;
 
     /// <summary>
-    /// True for a type of this system: declared in source, or in the output of another project. The compiler sees other projects as
-    /// metadata, so that source alone would miss every domain project.
+    /// Returns true if the type is declared in source or in another project of the application. The compiler sees other projects
+    /// as metadata, so checking only source would miss the domain projects.
     /// </summary>
     public bool IsOwn(ITypeSymbol type) =>
         type.ContainingAssembly is { } assembly
@@ -125,7 +125,10 @@ internal sealed class DomainContent(FactContext context)
             || _ownAssemblies.GetOrAdd(assembly, IsProjectOutput)
         );
 
-    /// <summary>A compilation, a file below <c>obj</c> or <c>bin</c>, or an assembly whose name begins like ours; never the framework.</summary>
+    /// <summary>
+    /// Returns true for a compilation reference, a file under <c>obj</c> or <c>bin</c>, or an assembly whose name has the same
+    /// first segment as this one. Returns false for framework assemblies.
+    /// </summary>
     private bool IsProjectOutput(IAssemblySymbol assembly)
     {
         var start = FirstPart(assembly.Name);
@@ -178,10 +181,10 @@ internal sealed class DomainContent(FactContext context)
         || IsImmutableCollection(type)
         || type.Name is "KeyValuePair" or "LinkedListNode";
 
-    /// <summary>A tuple with a lock, a timer or a delegate in it is a handle as a class would be.</summary>
+    /// <summary>Returns true if no type is infrastructure. A tuple with a lock, timer or delegate is not domain data.</summary>
     private static bool AllPlain(IEnumerable<ITypeSymbol> types) => types.All(t => !IsPlumbing(t));
 
-    /// <summary>True for a class or struct whose instances are values: not disposable, and without a handle or a service in its fields.</summary>
+    /// <summary>Returns true for a class or struct that is not disposable and has no infrastructure in its fields.</summary>
     public static bool IsData(ITypeSymbol type)
     {
         if (type.TypeKind is not (TypeKind.Class or TypeKind.Struct) || type.IsStatic || IsDisposable(type) || IsPlumbing(type))
@@ -202,7 +205,7 @@ internal sealed class DomainContent(FactContext context)
                 }
             }
 
-            // A type from metadata may hide its fields; its properties then speak for them.
+            // The private fields of a metadata type may not be visible, so check its properties instead.
             if (
                 !t.Locations.Any(l => l.IsInSource)
                 && t.GetMembers().OfType<IPropertySymbol>().Any(p => !p.IsStatic && HoldsPlumbing(Unwrap(p.Type)))
@@ -215,7 +218,7 @@ internal sealed class DomainContent(FactContext context)
         return true;
     }
 
-    /// <summary>A member of type <c>object</c> (a payload, a lock) says nothing; every other plumbing makes its owner a handle.</summary>
+    /// <summary>Returns true for any infrastructure type except <c>object</c>, which can be either a payload or a lock.</summary>
     private static bool HoldsPlumbing(ITypeSymbol type) => type.SpecialType != SpecialType.System_Object && IsPlumbing(type);
 
     private static bool IsDisposable(ITypeSymbol type) =>
@@ -230,7 +233,7 @@ internal sealed class DomainContent(FactContext context)
                 return true;
             }
 
-            // Behaviour, not data: contexts of Entity Framework and everything derived from exceptions or attributes.
+            // Types that derive from these base classes represent behavior rather than data.
             if (t.Name is "DbContext" or "Exception" or "Attribute" or "ControllerBase" or "BackgroundService")
             {
                 return true;

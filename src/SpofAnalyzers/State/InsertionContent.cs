@@ -1,24 +1,25 @@
 namespace SpofAnalyzers.State;
 
+/// <summary>Specifies where the data that is inserted into a collection comes from.</summary>
 internal enum InsertedContent
 {
-    /// <summary>Nothing from outside.</summary>
+    /// <summary>The data does not depend on external input.</summary>
     None,
 
-    /// <summary>Computed from the key: it can be computed again.</summary>
+    /// <summary>The data is computed from the key, so it can be recomputed.</summary>
     Memo,
 
-    /// <summary>Read from another store.</summary>
+    /// <summary>The data is a copy that was read from another store.</summary>
     Copy,
 
-    /// <summary>Read from another store and piled up: no later read brings back the same.</summary>
+    /// <summary>The data is read from another store and accumulated, so a later read cannot restore it.</summary>
     Pile,
 
-    /// <summary>From a parameter, a request or a message, and nowhere else.</summary>
+    /// <summary>The data comes from a parameter, a request or a message and has no other source.</summary>
     Original,
 }
 
-/// <summary>Judges what one insertion puts into a container.</summary>
+/// <summary>Classifies the data that an insertion adds to a collection.</summary>
 internal static class InsertionContent
 {
     public static InsertedContent ContentOfInsertion(
@@ -47,7 +48,7 @@ internal static class InsertionContent
 
         if (use.Kind == ContainerOperation.GetOrAdd && use.Values.Any(IsFunction))
         {
-            // A factory that calls something is a computation; one that only wraps what the caller brought is not.
+            // A factory that calls a method is memoization. A factory that only wraps the caller's input stores original data.
             return value.Direct.Any(v => !key.Covers(v)) && !use.Values.Any(Calls)
                 ? InsertedContent.Original
                 : InsertedContent.Memo;
@@ -69,7 +70,7 @@ internal static class InsertionContent
             return InsertedContent.Memo;
         }
 
-        // What is made under a new id cannot be made again under the same.
+        // A value that is stored under a random ID cannot be recreated under the same ID.
         var isNew = shape == StateShape.Map && key.IsRandom && value.IsComputed;
         return value.IsExternal || isNew || (key.IsExternal && (value.IsRandom || value.IsMade))
             ? InsertedContent.Original
@@ -88,14 +89,19 @@ internal static class InsertionContent
         && entry.Core()
             is IObjectCreationOperation { Arguments: [], Initializer: null, Type.DeclaringSyntaxReferences.IsEmpty: false };
 
-    /// <summary>The key is read from the value (<c>order.Id</c>), so that the value cannot have been made from it.</summary>
+    /// <summary>
+    /// Returns true if the key is a member of the value (<c>order.Id</c>), so the value is not computed from it.
+    /// </summary>
     private static bool IsPartOfValue(StateUse use) =>
         use.Key is { } key
         && key.Unwrapped() is IMemberReferenceOperation
         && BodyFlow.RootLocal(key) is { } local
         && use.Values.Any(v => SymbolEqualityComparer.Default.Equals(BodyFlow.RootLocal(v), local));
 
-    /// <summary>A record that tells when something happened: its key alone does not bring it back (a seat that is held since then).</summary>
+    /// <summary>
+    /// Returns true if the value is a new record with the current time, such as a seat reservation. It cannot be recomputed from
+    /// its key.
+    /// </summary>
     private static bool IsEvent(IOperation value) =>
         !Calls(value)
         && value.Core() is IObjectCreationOperation { Type.IsRecord: true }
@@ -111,15 +117,15 @@ internal static class InsertionContent
             return !value.IsRandom && (!value.IsMade || isGuarded);
         }
 
-        // "TryGetValue, else compute from the key and more": what does not come from the key only went into the computation.
+        // In the "TryGetValue, else compute" pattern, inputs other than the key may only be arguments of the computation.
         return isGuarded && value.Direct.All(key.Covers) && value.Through.Any(key.Covers);
     }
 
-    /// <summary>The function first throws away what the container holds: a refresh.</summary>
+    /// <summary>Returns true if the same function clears or replaces the collection, which indicates a refresh.</summary>
     private static bool HasReload(StateUse use, IReadOnlyList<StateUse> uses) =>
         uses.Any(u => (u.Kind == ContainerOperation.Clear || u.IsAssignment) && u.Scope == use.Scope);
 
-    /// <summary>True for a factory: a lambda, a method group, or anything else of a delegate type.</summary>
+    /// <summary>Returns true if the value is a lambda, a method group or any other expression of a delegate type.</summary>
     public static bool IsFunction(IOperation value) =>
         value.Unwrapped()
             is IDelegateCreationOperation

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>Decides by syntax whether a name may be the target of an insertion, so that tables that are only read cost no binding.</summary>
+/// <summary>Checks by syntax whether a name may be the target of an insertion, so read-only tables need no binding.</summary>
 internal static class InsertionSyntax
 {
     public static bool MayInsert(IdentifierNameSyntax name)
@@ -49,7 +49,10 @@ internal static class InsertionSyntax
             _ => false,
         };
 
-    /// <summary>The expression that stands for the member: qualified, in parentheses, with <c>!</c>, or just made (<c>_items ??= []</c>).</summary>
+    /// <summary>
+    /// Returns the whole expression that refers to the member, including its qualifier, parentheses, <c>!</c> and lazy
+    /// initialization (<c>_items ??= []</c>).
+    /// </summary>
     private static SyntaxNode Target(IdentifierNameSyntax name)
     {
         SyntaxNode node = TreeNames.Qualified(name);

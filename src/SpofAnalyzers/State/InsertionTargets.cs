@@ -4,8 +4,8 @@ using Microsoft.CodeAnalysis.Text;
 namespace SpofAnalyzers.State;
 
 /// <summary>
-/// The names in a file that syntax shows as the possible target of an insertion. Many types ask for them, and trees never change: one walk
-/// serves all, and every keystroke costs one file.
+/// Lists the names in a file that may be the target of an insertion, based on syntax. The list is cached per syntax tree, so all
+/// types share one traversal and an edit rescans only the changed file.
 /// </summary>
 internal sealed class InsertionTargets
 {
@@ -32,7 +32,7 @@ internal sealed class InsertionTargets
         return targets;
     }
 
-    /// <summary>The names that stand inside of the span.</summary>
+    /// <summary>Returns the target names that are inside the span.</summary>
     public IEnumerable<string> Within(TextSpan span)
     {
         foreach (var (name, position) in _targets)

@@ -1,15 +1,15 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>The shape of a mutable container and what it holds.</summary>
-/// <param name="Shape">Map, queue or list.</param>
-/// <param name="Key">Key type of a map.</param>
-/// <param name="Element">Value of a map, item of anything else.</param>
+/// <summary>Describes a mutable collection type.</summary>
+/// <param name="Shape">The kind of collection: map, queue or list.</param>
+/// <param name="Key">The key type of a map, or null for other collections.</param>
+/// <param name="Element">The value type of a map, or the item type of another collection.</param>
 internal sealed record StateContainer(StateShape Shape, ITypeSymbol? Key, ITypeSymbol Element)
 {
     private const string Generic = "System.Collections.Generic";
     private const string Concurrent = "System.Collections.Concurrent";
 
-    /// <summary>Mutable containers of the base class library: simple name, namespace, arity, shape, index of the element's type argument.</summary>
+    /// <summary>The mutable .NET collections by simple name. <c>Element</c> is the index of the element type argument.</summary>
     private static readonly Dictionary<string, (string Namespace, int Arity, StateShape Shape, int Element)> Known = new(
         StringComparer.Ordinal
     )
@@ -38,10 +38,12 @@ internal sealed record StateContainer(StateShape Shape, ITypeSymbol? Key, ITypeS
         ["Channel"] = ("System.Threading.Channels", 1, StateShape.Queue, 0),
     };
 
-    /// <summary>True when a generic type of that simple name may be a container: decides by syntax whether binding is worth it.</summary>
+    /// <summary>Returns true if a generic type with this simple name may be a mutable collection and is worth binding.</summary>
     public static bool IsKnownName(string simpleName) => Known.ContainsKey(simpleName);
 
-    /// <summary>The container that the type is, or null for everything else (immutable, frozen and read-only types among it).</summary>
+    /// <summary>
+    /// Describes a mutable collection type. Returns null for other types, including immutable and read-only ones.
+    /// </summary>
     public static StateContainer? ContainerOfType(ITypeSymbol type) =>
         type switch
         {

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.State;
 
 /// <content>
-/// Bare keys and flags. By their types a set of processed messages and a set of texts that were logged once are the same; only a name tells that the
-/// next request is decided by them. A name is no proof, so they are information.
+/// Detects collections of simple keys and flags. A set of processed message IDs has the same type as a set of messages that were
+/// logged once, so only the name shows that it affects later requests. Such findings are therefore informational.
 /// </content>
 internal sealed partial class StateDefinition
 {
@@ -27,7 +27,9 @@ internal sealed partial class StateDefinition
         ("FeatureFlag", "the feature flag values"),
     ];
 
-    /// <summary>What the bare values of a member decide, by its name or that of its type; null for all others.</summary>
+    /// <summary>
+    /// Describes a collection of simple values based on the member or type name. Returns null if no word matches.
+    /// </summary>
     private string? MeaningOf(StateMember member) =>
         member.Container is { } container && IsBare(container.Element) && (container.Key is null || IsIdentity(container.Key))
             ? Marks.FirstOrDefault(m => HasWord(member.Symbol.Name, m.Word) || HasWord(owner.Name, m.Word)).Meaning
@@ -41,7 +43,7 @@ internal sealed partial class StateDefinition
             || DomainContent.IsNumber(bare)
         );
 
-    /// <summary>The key, or the item of a set, came from outside.</summary>
+    /// <summary>Classifies an insertion as original data if its key, or the item of a set, comes from external input.</summary>
     private static InsertedContent ContentOfMark(StateUse use, ValueOrigins origins)
     {
         var mark = use.Key is null ? origins.OriginOfValues([.. use.Values]) : origins.OriginOfValues(use.Key);

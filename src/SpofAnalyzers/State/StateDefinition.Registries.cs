@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.State;
 
 /// <content>
-/// Registries of connections and sessions. One operation adds an entry, a second one looks it up and a third one removes it. A pool
-/// or a cache differs in that the operation that reads it also fills it.
+/// Detects registries of connections and sessions, in which separate operations add, look up and remove an entry. In a pool or a
+/// cache, by contrast, the operation that reads an entry also creates it.
 /// </content>
 internal sealed partial class StateDefinition
 {
@@ -10,7 +10,7 @@ internal sealed partial class StateDefinition
 
     private static readonly string[] RegistryWords = ["Connection", "Session", "Online", "Presence", "Subscriber"];
 
-    /// <summary>Library types through which a server writes to a connected client.</summary>
+    /// <summary>The library types through which a server writes to a connected client.</summary>
     private static readonly string[] ClientHandles =
     [
         "WebSocket",
@@ -41,7 +41,7 @@ internal sealed partial class StateDefinition
 
         var insertion = uses.FirstOrDefault(use =>
             IsInsertion(use, StateShape.Map)
-            && Flow(use.Body).Origins.OriginOfValues([.. use.Values, use.Key]).IsExternal
+            && GetFlowAnalysis(use.Body).Origins.OriginOfValues([.. use.Values, use.Key]).IsExternal
             && !IsCreatedOnMiss(use, uses)
             && !IsPropertyOfConnection(use, member)
             && !IsSetup(use)
@@ -69,13 +69,13 @@ internal sealed partial class StateDefinition
         };
     }
 
-    /// <summary>A text that is stored by connection ID describes that connection, and a reconnect restores it.</summary>
+    /// <summary>Returns true for a string or token that is stored by connection ID. Reconnecting restores such a value.</summary>
     private static bool IsPropertyOfConnection(StateUse insertion, StateMember member) =>
         KeyIsConnection(insertion) && IsText(member.Container!.Element);
 
     /// <summary>Returns true if a function can produce the entry itself, as a pool does when it opens a connection.</summary>
     private bool IsCreatedOnMiss(StateUse insertion, IReadOnlyList<StateUse> uses) =>
-        InsertionContent.ContentOfInsertion(insertion, StateShape.Map, Flow(insertion.Body).Origins, uses)
+        InsertionContent.ContentOfInsertion(insertion, StateShape.Map, GetFlowAnalysis(insertion.Body).Origins, uses)
             is InsertedContent.Memo
                 or InsertedContent.Copy
         && !insertion.Values.Any(value =>

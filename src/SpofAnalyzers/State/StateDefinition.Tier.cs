@@ -1,15 +1,15 @@
 namespace SpofAnalyzers.State;
 
-/// <content>The tier: how strongly the code shows that the state is critical.</content>
+/// <content>Assigns the tier, which indicates how strong the evidence is that the state is critical.</content>
 internal sealed partial class StateDefinition
 {
-    /// <summary>Words that make a name speak of figures for people to look at.</summary>
+    /// <summary>The words that identify statistics and telemetry.</summary>
     private static readonly string[] StatisticWords = ["Metric", "Statistic", "Stat", "Telemetry", "Diagnostic", "Counter"];
 
-    /// <summary>Words that make a counter one of log lines: it decides only whether one more is written.</summary>
+    /// <summary>The words that identify a counter that only limits log output.</summary>
     private static readonly string[] LogWords = ["Log", "Logger", "Logging", "Once"];
 
-    /// <summary>Words that make a name speak of copies, statistics, delays or settings; they lower the tier.</summary>
+    /// <summary>The words that identify caches, statistics, throttling, settings or test doubles. They lower the tier.</summary>
     private static readonly string[] HarmlessWords =
     [
         "Notifier",
@@ -37,17 +37,22 @@ internal sealed partial class StateDefinition
 
     private static readonly string[] AttemptWords = ["Attempt", "Failure", "Tries", "Retry", "Retries", "Error"];
 
-    /// <summary>Words that tell attempts at work from those of a user, which decide whether an account is locked.</summary>
+    /// <summary>The words that distinguish retries of background work from user attempts, which can lock an account.</summary>
     private static readonly string[] WorkWords = ["Delivery", "Redelivery", "Message", "Consumer", "Job", "Reconnect"];
 
     private static readonly string[] MemoWords = ["Cache", "Cached", "Memo", "Compiled"];
 
-    /// <summary>How often some work was tried: after a restart it is tried a few times more.</summary>
+    /// <summary>
+    /// Returns true if the member counts retries of background work. Losing it only causes a few more attempts.
+    /// </summary>
     private bool CountsAttempts(StateMember member) =>
         AttemptWords.Any(w => HasWord(member.Symbol.Name, w))
         && (CodePhase.IsHosted(owner) || WorkWords.Any(w => HasWord(owner.Name, w) || HasWord(member.Symbol.Name, w)));
 
-    /// <summary>Called a cache and used as one: every function that asks it fills what is missing, and no item changes.</summary>
+    /// <summary>
+    /// Returns true if the member is named and used like a cache: every function that reads it adds missing entries, and no entry
+    /// is modified.
+    /// </summary>
     private bool IsMemo(StateMember member, IReadOnlyList<StateUse> uses) =>
         !_isListedOwner
         && ShapeOf(member) == StateShape.Map
@@ -59,7 +64,7 @@ internal sealed partial class StateDefinition
             .GroupBy(u => u.Scope)
             .All(function => function.Any(u => u.IsLookup) && function.Any(u => u.Kind == ContainerOperation.Insert));
 
-    /// <summary>Where it is never looked up either, it decides nothing.</summary>
+    /// <summary>Returns true if the name of the member or its containing type indicates statistics.</summary>
     private bool IsStatistic(StateMember member) =>
         StatisticWords.Any(w => HasWord(owner.Name, w) || HasWord(member.Symbol.Name, w));
 
@@ -103,18 +108,22 @@ internal sealed partial class StateDefinition
         || IsAuxiliary(member)
         || insertions.All(i => IsSetup(i.Use));
 
-    /// <summary>The value that was there decides what comes next: an auction, not a cache.</summary>
+    /// <summary>
+    /// Returns true if the inserting function uses the previous value, as an auction does and a cache does not.
+    /// </summary>
     private static bool ReadsBefore(StateUse insertion, IReadOnlyList<StateUse> uses) =>
         uses.Any(u => u.IsLookup && u.UsesFetched && u.Scope == insertion.Scope);
 
-    /// <summary>Items leave only where new ones come in: the last few are kept for looking at.</summary>
+    /// <summary>Returns true if items are removed only by functions that also add items, as in a bounded history.</summary>
     private static bool IsRingBuffer(IEnumerable<StateUse> insertions, IReadOnlyList<StateUse> removals)
     {
         var scopes = new HashSet<IOperation>(insertions.Select(i => i.Scope));
         return removals.Count > 0 && removals.All(r => scopes.Contains(r.Scope));
     }
 
-    /// <summary>Filled by <c>GetOrAdd(key, factory)</c>: the form of a memo, whatever the factory wraps.</summary>
+    /// <summary>
+    /// Returns true for <c>GetOrAdd(key, factory)</c>, which indicates memoization unless it adds a blank entry.
+    /// </summary>
     private static bool IsFactory(StateUse use) =>
         use is { Kind: ContainerOperation.GetOrAdd, IsNested: false }
         && use.Values.Any(InsertionContent.IsFunction)
@@ -130,7 +139,7 @@ internal sealed partial class StateDefinition
             || (key is { TypeKind: TypeKind.Struct } && key.Locations.Any(l => l.IsInSource));
     }
 
-    /// <summary>Holds what serves something else: log lines, delayed notices, copies, statistics.</summary>
+    /// <summary>Returns true if the member holds auxiliary data, such as logs, delayed notifications or statistics.</summary>
     private bool IsAuxiliary(StateMember member) =>
         owner.AllInterfaces.Any(i => i.Name is "ILoggerProvider" or "ILogger" or "ILogEventSink")
         || HarmlessWords.Any(w => HasWord(owner.Name, w) || HasWord(member.Symbol.Name, w) || HasWord(ElementName(member), w))
@@ -142,7 +151,7 @@ internal sealed partial class StateDefinition
                 && ContainerOperations.IsBaseClassLibrary(type)
             );
 
-    /// <summary>True when the word, or its plural, is one of the capitalised words of the name.</summary>
+    /// <summary>Returns true if the word, or its plural, occurs as a whole word in a PascalCase or snake_case name.</summary>
     private static bool HasWord(string name, string word)
     {
         for (

@@ -1,9 +1,12 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>The six conditions and the two tiers, applied to the members of one type.</summary>
+/// <summary>
+/// Determines which members of a type are critical in-process state and assigns their tier. The conditions are documented in
+/// <c>docs/rules/SPOF4001.md</c>.
+/// </summary>
 internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex index, CancellationToken cancellationToken)
 {
-    /// <summary>Methods that fill a registry while modules are set up, where nobody in this compilation calls them.</summary>
+    /// <summary>The verbs that identify setup methods, which other projects call during startup.</summary>
     private static readonly string[] SetupWords =
     [
         "Register",
@@ -19,7 +22,7 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
     private readonly Dictionary<CodeBody, (BodyFlow Flow, ValueOrigins Origins)> _flows = [];
     private readonly bool _isListedOwner = IsListed(owner, index.Context.Options.StateTypesCritical);
 
-    /// <summary>Conditions 2, 4 and 5 as far as the types decide them.</summary>
+    /// <summary>Returns true if the member can be critical state, based on its types and names without its uses.</summary>
     public bool MayBeCritical(StateMember member) => HoldsData(member) || MayHandOver(member) || MayBeRegistry(member);
 
     private bool HoldsData(StateMember member)
@@ -51,14 +54,14 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
             );
     }
 
-    /// <summary>Conditions 3, 4 and 6 and the tier, from what the code does to the member; null when one does not hold.</summary>
+    /// <summary>Analyzes how the bodies use the member. Returns null if it is not critical state.</summary>
     public StateFact? StateFromUses(StateMember member, IReadOnlyList<CodeBody> bodies)
     {
         var uses = new List<StateUse>();
         foreach (var body in bodies)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            uses.AddRange(StateUses.In(body, member, Flow(body).Flow));
+            uses.AddRange(StateUses.In(body, member, GetFlowAnalysis(body).Flow));
         }
 
         var data = FindData(member, uses);
@@ -80,13 +83,7 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         }
 
         var shape = meaning is null ? ShapeOf(member) : member.Container!.Shape;
-        if (
-            (shape == StateShape.Scalar && !uses.Any(u => u.IsCondition))
-            || (
-                shape == StateShape.Counter
-                && (CountsLogLines(member) || (IsStatistic(member) && !uses.Any(u => u.IsCondition || u.IsLookup)))
-            )
-        )
+        if (IsUnusedInDecisions(member, shape, uses))
         {
             return null;
         }
@@ -101,26 +98,16 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
 
             var content =
                 meaning is null || (!holdsData && IsKeyMade(use))
-                    ? InsertionContent.ContentOfInsertion(use, shape, Flow(use.Body).Origins, uses)
-                    : ContentOfMark(use, Flow(use.Body).Origins);
+                    ? InsertionContent.ContentOfInsertion(use, shape, GetFlowAnalysis(use.Body).Origins, uses)
+                    : ContentOfMark(use, GetFlowAnalysis(use.Body).Origins);
             if (content is InsertedContent.Original or InsertedContent.Pile && !KeyIsConnection(use))
             {
                 insertions.Add((use, content));
             }
         }
 
-        // The costly question comes last: who calls the code that inserts.
-        var runtime = insertions
-            .Where(i =>
-                !i.Use.IsInShutdown
-                && !DevelopmentOnly.Covers(i.Use.Site)
-                && !CodePhase.IsInitialization(i.Use.Site, index.Context, cancellationToken)
-            )
-            .OrderBy(i => i.Use.IsNested)
-            .ThenBy(i => i.Content == InsertedContent.Pile)
-            .ThenBy(i => i.Use.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal)
-            .ThenBy(i => i.Use.Site.Syntax.SpanStart)
-            .ToArray();
+        // This check comes last because it searches the callers of the inserting code, which is expensive.
+        var runtime = GetRuntimeInsertions(insertions);
         if (
             runtime.Length == 0
             || (shape == StateShape.Scalar && runtime.All(i => IsSetup(i.Use)))
@@ -130,13 +117,7 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
             return null;
         }
 
-        var removals = uses.Where(u =>
-                u.Kind is ContainerOperation.Remove or ContainerOperation.Clear && !u.IsInShutdown && !IsConstruction(u)
-            )
-            .OrderBy(u => u.Kind)
-            .ThenBy(u => u.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal)
-            .ThenBy(u => u.Site.Syntax.SpanStart)
-            .ToArray();
+        var removals = GetRuntimeRemovals(uses);
         if (shape == StateShape.Queue && IsPool(removals, member.Container!.Element))
         {
             return null;
@@ -160,7 +141,44 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         };
     }
 
-    /// <summary><c>CacheEntry</c>: the items themselves say that they are copies.</summary>
+    /// <summary>
+    /// Returns true for a variable that no condition reads, or a counter that only serves logging or statistics.
+    /// </summary>
+    private bool IsUnusedInDecisions(StateMember member, StateShape shape, List<StateUse> uses) =>
+        shape switch
+        {
+            StateShape.Scalar => !uses.Any(u => u.IsCondition),
+            StateShape.Counter => CountsLogLines(member) || (IsStatistic(member) && !uses.Any(u => u.IsCondition || u.IsLookup)),
+            _ => false,
+        };
+
+    /// <summary>
+    /// Returns the insertions that run in production between startup and shutdown, the best one to report first.
+    /// </summary>
+    private (StateUse Use, InsertedContent Content)[] GetRuntimeInsertions(
+        List<(StateUse Use, InsertedContent Content)> insertions
+    ) =>
+        insertions
+            .Where(i =>
+                !i.Use.IsInShutdown
+                && !DevelopmentOnly.Covers(i.Use.Site)
+                && !CodePhase.IsInitialization(i.Use.Site, index.Context, cancellationToken)
+            )
+            .OrderBy(i => i.Use.IsNested)
+            .ThenBy(i => i.Content == InsertedContent.Pile)
+            .ThenBy(i => i.Use.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal)
+            .ThenBy(i => i.Use.Site.Syntax.SpanStart)
+            .ToArray();
+
+    /// <summary>Returns the removals outside of construction and shutdown, with single-item removals first.</summary>
+    private static StateUse[] GetRuntimeRemovals(List<StateUse> uses) =>
+        uses.Where(u => u.Kind is ContainerOperation.Remove or ContainerOperation.Clear && !u.IsInShutdown && !IsConstruction(u))
+            .OrderBy(u => u.Kind)
+            .ThenBy(u => u.Site.Syntax.SyntaxTree.FilePath, StringComparer.Ordinal)
+            .ThenBy(u => u.Site.Syntax.SpanStart)
+            .ToArray();
+
+    /// <summary>Returns true if the name of the element type marks it as a cached copy, as in <c>CacheEntry</c>.</summary>
     private static bool IsCopy(INamedTypeSymbol element) => HasWord(element.Name, "Cache") || HasWord(element.Name, "Cached");
 
     private static bool IsInsertion(StateUse use, StateShape shape) =>
@@ -172,15 +190,20 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
                 && use.Kind is ContainerOperation.Insert or ContainerOperation.GetOrAdd or ContainerOperation.Update,
         };
 
-    private static StateShape ShapeOf(StateMember member) =>
-        member.Container is not { } container ? StateShape.Scalar
-        : IsCounter(container) ? StateShape.Counter
-        : container.Shape;
+    private static StateShape ShapeOf(StateMember member)
+    {
+        if (member.Container is not { } container)
+        {
+            return StateShape.Scalar;
+        }
+
+        return IsCounter(container) ? StateShape.Counter : container.Shape;
+    }
 
     private static bool IsCounter(StateContainer container) =>
         container.Shape == StateShape.Map && DomainContent.IsNumber(container.Element);
 
-    /// <summary>Where nothing can be taken out, a new item is made: the container saves allocations.</summary>
+    /// <summary>Returns true if a function that takes items also creates them, which indicates an object pool.</summary>
     private static bool IsPool(IReadOnlyList<StateUse> removals, ITypeSymbol element) =>
         removals.Any(r =>
             r.Scope.Descendants()
@@ -188,13 +211,16 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
                 .Any(c => SymbolEqualityComparer.Default.Equals(c.Type, DomainContent.Unwrap(element)))
         );
 
-    /// <summary>A registry's own method that nobody calls here: other projects fill it, at start by its name.</summary>
+    /// <summary>
+    /// Returns true if the use is in a setup method of the owner that has no known callers. Other projects presumably call it
+    /// during startup.
+    /// </summary>
     private bool IsSetup(StateUse use) =>
         SymbolEqualityComparer.Default.Equals(use.Body.Owner.ContainingType, owner)
         && CallVerbs.StartsWithWord(use.Body.Owner.Name, SetupWords)
         && !Callers.Get(index.Context).FindReferences(use.Body.Owner, cancellationToken).Any();
 
-    /// <summary>Connections live in one process by nature; a backplane, not a store, is what they need.</summary>
+    /// <summary>Returns true if the key is a connection ID. Connections need a backplane, not a shared store.</summary>
     private static bool KeyIsConnection(StateUse use) =>
         use.Key is { } key
         && key.Unwrapped() switch
@@ -218,12 +244,12 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
             return false;
         }
 
-        // A private step of a method that persists.
+        // A private helper counts if every caller writes to a store.
         var calls = Callers.Get(index.Context).FindKnown(method, cancellationToken);
         return calls.Count > 0 && calls.All(c => WriteThrough.IsIn(Callbacks.GetScope(c)));
     }
 
-    /// <summary>A hosted service collects items and hands them on in batches.</summary>
+    /// <summary>Returns true if the owner is a hosted service that collects items and forwards them in batches.</summary>
     private bool IsBatch(StateShape shape, IReadOnlyList<StateUse> removals) =>
         shape is StateShape.List or StateShape.Queue && removals.Count > 0 && CodePhase.IsHosted(owner);
 
@@ -283,12 +309,12 @@ internal sealed partial class StateDefinition(INamedTypeSymbol owner, StateIndex
         return index.Content.Find(element)?.Name ?? element.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat);
     }
 
-    private (BodyFlow Flow, ValueOrigins Origins) Flow(CodeBody body)
+    private (BodyFlow Flow, ValueOrigins Origins) GetFlowAnalysis(CodeBody body)
     {
         if (!_flows.TryGetValue(body, out var flow))
         {
-            var made = new BodyFlow(body);
-            _flows.Add(body, flow = (made, new ValueOrigins(made)));
+            var dataFlow = new BodyFlow(body);
+            _flows.Add(body, flow = (dataFlow, new ValueOrigins(dataFlow)));
         }
 
         return flow;

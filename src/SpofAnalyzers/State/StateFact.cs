@@ -1,54 +1,60 @@
 namespace SpofAnalyzers.State;
 
+/// <summary>The kind of data structure that holds in-process state.</summary>
 internal enum StateShape
 {
-    /// <summary>Dictionary of any kind with domain values.</summary>
+    /// <summary>A dictionary whose values are domain objects.</summary>
     Map,
 
-    /// <summary>Dictionary of numbers that are counted per key.</summary>
+    /// <summary>A dictionary that keeps a count per key.</summary>
     Counter,
 
-    /// <summary>Queue, stack, channel or bag whose items are taken out again.</summary>
+    /// <summary>A queue, stack, channel or bag from which items are later removed.</summary>
     Queue,
 
-    /// <summary>List, set or array.</summary>
+    /// <summary>A list, set or array.</summary>
     List,
 
-    /// <summary>One static value.</summary>
+    /// <summary>A single static value.</summary>
     Scalar,
 }
 
-/// <summary>A field or property that holds state which has no other copy.</summary>
+/// <summary>Describes a field or property that holds state which exists only in the memory of the process.</summary>
 internal sealed record StateFact
 {
     public required ISymbol Member { get; init; }
 
     public required StateTier Tier { get; init; }
 
-    /// <summary>True for a collection of which no name or use says that it holds copies.</summary>
+    /// <summary>True for a collection whose name and uses do not indicate that it caches data stored elsewhere.</summary>
     public bool IsOriginal { get; init; }
 
     public StateShape Shape { get; init; }
 
-    /// <summary>Container and element type as a person would write them.</summary>
+    /// <summary>The container type and element type, formatted for display.</summary>
     public required string Description { get; init; }
 
-    /// <summary>The type whose instances are lost: element of a collection, value of a map, type of a scalar.</summary>
+    /// <summary>A display name for the stored items, by default the element type, map value type or scalar type.</summary>
     public string Element { get; init; } = "";
 
-    /// <summary>Declaration of the member.</summary>
+    /// <summary>The location of the member's declaration.</summary>
     public required Location Location { get; init; }
 
     public Location? Insertion { get; init; }
 
     public Location? Removal { get; init; }
 
-    /// <summary>Assemblies of the other projects that alone make its owner a singleton; empty where its own project does, and for a static member.</summary>
+    /// <summary>
+    /// The names of other assemblies that register the containing type as a singleton. Empty if the type's own project registers
+    /// it, or if the member is static.
+    /// </summary>
     public IReadOnlyList<string> RegisteredBy { get; init; } = [];
 
-    /// <summary>A hosted service of the same compilation takes the items out: accepted work on its way.</summary>
+    /// <summary>
+    /// True if a hosted service in the same compilation removes the items, which means that they are pending work.
+    /// </summary>
     public bool IsDrainedByHostedService { get; init; }
 
-    /// <summary>The owner implements an outbox, saga or message persistence contract.</summary>
+    /// <summary>True if the containing type implements an outbox, saga or message persistence contract.</summary>
     public bool IsMessagingPersistence { get; init; }
 }

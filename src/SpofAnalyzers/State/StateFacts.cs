@@ -1,12 +1,15 @@
 namespace SpofAnalyzers.State;
 
 /// <summary>
-/// Critical in-process state: a member of process lifetime that holds a mutable container or variable of domain content, filled at run time
-/// from outside, not computable again and not written to a store by the same code.
+/// Finds critical in-process state. A member is critical if it lives as long as the process, holds mutable domain data that
+/// arrives at run time, and that data can neither be recomputed nor is written to a store by the same code.
 /// </summary>
 internal static class StateFacts
 {
-    /// <summary>Facts of all given files, by position; binds only types that declare a candidate and code that names it.</summary>
+    /// <summary>
+    /// Returns the state facts of the given files, ordered by position. Binds only types that declare a candidate member and code
+    /// that mentions one.
+    /// </summary>
     public static IReadOnlyList<StateFact> Extract(
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,
@@ -43,8 +46,8 @@ internal static class StateFacts
     }
 
     /// <summary>
-    /// False for programs whose memory is nobody else's business: client applications, and programs without a host, a container
-    /// or a web server. A library needs none of them where a server is known to run it.
+    /// Returns true if in-process state is analyzed for this compilation. Client applications are excluded, as are programs
+    /// without a host, a service container or a web server. A library is included if a server project is known to use it.
     /// </summary>
     public static bool Applies(FactContext context) =>
         context.Options.ApplicationKind switch
@@ -57,7 +60,9 @@ internal static class StateFacts
                 || context.Type("Microsoft.AspNetCore.Http.HttpContext") is not null,
         };
 
-    /// <summary>Members of process lifetime that could hold state, by type and registration alone.</summary>
+    /// <summary>
+    /// Returns the process-lifetime members that could hold state, based only on their types and DI registrations.
+    /// </summary>
     private static IEnumerable<StateMember> Candidates(
         INamedTypeSymbol type,
         StateIndex index,
@@ -68,8 +73,8 @@ internal static class StateFacts
             : [];
 
     /// <summary>
-    /// The forms in which the type is a singleton; none where nothing is inserted into its instances. What registers the services of a
-    /// program is the longest method it has: it is not bound for types that only carry data.
+    /// Returns the constructed types that are singletons, or an empty list if no code inserts into the type's instance members.
+    /// Insertions are checked first so that the long service registration method is not bound for plain data types.
     /// </summary>
     private static IReadOnlyList<INamedTypeSymbol> FormsThatFill(
         INamedTypeSymbol type,
@@ -78,19 +83,20 @@ internal static class StateFacts
     )
     {
         var containers = StateMembers.OfInstances(type).ToArray();
-        return
-            containers.Length > 0
-            && index
-                .InsertedNames(type, NamesOf(containers), NamesOf(containers.Where(IsReachableElsewhere)), cancellationToken)
-                .Count > 0
-            ? index.SingletonForms(type, cancellationToken)
-            : [];
+        if (containers.Length == 0)
+        {
+            return [];
+        }
+
+        var nonPrivateNames = NamesOf(containers.Where(IsReachableElsewhere));
+        var insertedNames = index.InsertedNames(type, NamesOf(containers), nonPrivateNames, cancellationToken);
+        return insertedNames.Count > 0 ? index.SingletonForms(type, cancellationToken) : [];
     }
 
-    /// <summary>Facts of one type.</summary>
-    /// <param name="type">The type as declared.</param>
-    /// <param name="index">What is known of the rest of the compilation.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <summary>Returns the state facts for the members of one type.</summary>
+    /// <param name="type">The type definition.</param>
+    /// <param name="index">The index of the rest of the compilation.</param>
+    /// <param name="cancellationToken">A token that cancels the search.</param>
     public static IEnumerable<StateFact> OfType(INamedTypeSymbol type, StateIndex index, CancellationToken cancellationToken)
     {
         var judgement = new StateDefinition(type, index, cancellationToken);
@@ -134,11 +140,13 @@ internal static class StateFacts
     private static HashSet<string> NamesOf(IEnumerable<ISymbol> members) =>
         new(members.Select(m => m.Name), StringComparer.Ordinal);
 
-    /// <summary>A private member is used by its own type and the types nested in it only.</summary>
+    /// <summary>
+    /// Returns false for a private member declared in source, which only its own type and nested types can use.
+    /// </summary>
     private static bool IsReachableElsewhere(ISymbol member) =>
         member.DeclaredAccessibility != Accessibility.Private || member.ContainingType.DeclaringSyntaxReferences.Length == 0;
 
-    /// <summary>Orleans places and persists grains itself.</summary>
+    /// <summary>Returns true for an Orleans grain. Orleans handles the placement and persistence of grains.</summary>
     private static bool IsGrain(INamedTypeSymbol type)
     {
         for (var t = type.BaseType; t is not null; t = t.BaseType)

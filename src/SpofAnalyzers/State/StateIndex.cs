@@ -3,8 +3,9 @@ using Microsoft.CodeAnalysis.Text;
 namespace SpofAnalyzers.State;
 
 /// <summary>
-/// What a judgement about one type must know of the rest of the compilation, built on first demand and kept with the context:
-/// which types are singletons, and who mentions a member. Names are looked up in file summaries, then bound. Safe for concurrent use.
+/// Provides compilation-wide lookups for state analysis: which types are singletons, and which code mentions a member. Results
+/// are computed on demand and cached in the context. Names are checked in file summaries before binding. This type is
+/// thread-safe.
 /// </summary>
 internal sealed class StateIndex
 {
@@ -23,7 +24,10 @@ internal sealed class StateIndex
 
     public static StateIndex StateInCompilation(FactContext context) => context.GetOrCreate(c => new StateIndex(c));
 
-    /// <summary>The constructed forms in which the type, or a type derived from it, lives once per process; empty when it does not.</summary>
+    /// <summary>
+    /// Returns the constructed forms of the type that are singletons, directly or through a derived type. Returns an empty list
+    /// if the type is not a singleton.
+    /// </summary>
     public IReadOnlyList<INamedTypeSymbol> SingletonForms(INamedTypeSymbol type, CancellationToken cancellationToken)
     {
         if (IsMarkedSingleton(type))
@@ -31,12 +35,18 @@ internal sealed class StateIndex
             return [type];
         }
 
-        return Singletons(Context.Compilation, cancellationToken).TryGetValue(type.OriginalDefinition, out var forms) ? forms
-            : RegisteredOnlyBy(type, cancellationToken).Count > 0 ? [type]
-            : [];
+        if (Singletons(Context.Compilation, cancellationToken).TryGetValue(type.OriginalDefinition, out var constructedTypes))
+        {
+            return constructedTypes;
+        }
+
+        return RegisteredOnlyBy(type, cancellationToken).Count > 0 ? [type] : [];
     }
 
-    /// <summary>Assemblies that make a singleton of a library's type which the library itself does not register.</summary>
+    /// <summary>
+    /// Returns the names of the assemblies that register a library's type as a singleton. Returns an empty list if the library
+    /// registers the type itself.
+    /// </summary>
     public IReadOnlyList<string> RegisteredOnlyBy(INamedTypeSymbol type, CancellationToken cancellationToken) =>
         IsMarkedSingleton(type) || Singletons(Context.Compilation, cancellationToken).ContainsKey(type.OriginalDefinition)
             ? []
@@ -50,7 +60,10 @@ internal sealed class StateIndex
                     .Select(user => user.Assembly.Name),
             ];
 
-    /// <summary>Those of the names that syntax shows as the possible target of an insertion, in the type or, where reachable, elsewhere.</summary>
+    /// <summary>
+    /// Returns the member names that appear syntactically as the target of an insertion. Searches the type for all
+    /// <paramref name="names"/>, and the rest of the compilation for <paramref name="reachable"/>.
+    /// </summary>
     public HashSet<string> InsertedNames(
         INamedTypeSymbol type,
         ISet<string> names,
@@ -78,7 +91,7 @@ internal sealed class StateIndex
             inserted.UnionWith(InsertionTargets.TargetsInFile(tree, cancellationToken).Within(span).Where(wanted.Contains));
     }
 
-    /// <summary>Code that mentions one of the names, in the given declarations of a type.</summary>
+    /// <summary>Returns the code bodies inside the type that mention one of the names.</summary>
     public IEnumerable<CodeBody> BodiesOf(INamedTypeSymbol type, ISet<string> names, CancellationToken cancellationToken)
     {
         foreach (var reference in type.DeclaringSyntaxReferences)
@@ -91,7 +104,7 @@ internal sealed class StateIndex
         }
     }
 
-    /// <summary>Code outside of the type that mentions one of the names.</summary>
+    /// <summary>Returns the code bodies outside the type that mention one of the names.</summary>
     public IEnumerable<CodeBody> BodiesElsewhere(INamedTypeSymbol type, ISet<string> names, CancellationToken cancellationToken)
     {
         var own = type.DeclaringSyntaxReferences;
@@ -149,7 +162,7 @@ internal sealed class StateIndex
         CancellationToken cancellationToken
     )
     {
-        // A lock and no lazy value: a cancelled first caller must not poison the index.
+        // Lazy<T> would cache the exception if the first caller is canceled, so a lock is used instead.
         lock (_gate)
         {
             return _singletons.TryGetValue(compilation, out var known)
@@ -174,7 +187,7 @@ internal sealed class StateIndex
         var singletons = new Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>(SymbolsAcross.Comparer);
         foreach (var registration in registrations)
         {
-            // An arm of a choice, or a default that another registration replaces, is an option and no decision.
+            // Skip a conditional or TryAdd registration if the service has another implementation, because it may not be used.
             var isOption =
                 registration is { Service: { } service }
                 && (registration.IsConditional || registration.IsTry)
@@ -205,7 +218,10 @@ internal sealed class StateIndex
         }
     }
 
-    /// <summary><c>[Singleton]</c>, <c>[RegisterSingleton]</c>, <c>[Service(ServiceLifetime.Singleton)]</c> of generators and scanners.</summary>
+    /// <summary>
+    /// Returns true if the type has an attribute that source generators and assembly scanners register as a singleton, such as
+    /// <c>[Singleton]</c>, <c>[RegisterSingleton]</c> or <c>[Service(ServiceLifetime.Singleton)]</c>.
+    /// </summary>
     private static bool IsMarkedSingleton(INamedTypeSymbol type) =>
         type.GetAttributes()
             .Any(a =>

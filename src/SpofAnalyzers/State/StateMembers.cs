@@ -1,17 +1,17 @@
 namespace SpofAnalyzers.State;
 
 /// <summary>A field or auto-property that may hold state.</summary>
-/// <param name="Symbol">The field, or the property that the person wrote.</param>
-/// <param name="Type">Its type as the owner is constructed.</param>
-/// <param name="Container">Null for a static scalar.</param>
+/// <param name="Symbol">The field, or the property if the field is a backing field.</param>
+/// <param name="Type">The member's type, with the type arguments of the containing type substituted.</param>
+/// <param name="Container">The kind of container, or null for a static scalar.</param>
 internal sealed record StateMember(ISymbol Symbol, ITypeSymbol Type, StateContainer? Container);
 
-/// <summary>Finds members that could be state, by syntax (is binding worth it?) and by symbol.</summary>
+/// <summary>Finds members that may hold state, first by syntax to avoid needless binding, and then by symbol.</summary>
 internal static class StateMembers
 {
     /// <summary>
-    /// Type declarations of a file that declare a container, or a static variable of a type that is no keyword.
-    /// Looks at members only, never at statements.
+    /// Returns the type declarations that declare a container or a mutable static member whose type is not a built-in type.
+    /// Inspects only member declarations, not statements.
     /// </summary>
     public static IEnumerable<TypeDeclarationSyntax> DeclaringTypes(SyntaxNode root)
     {
@@ -40,10 +40,12 @@ internal static class StateMembers
         }
     }
 
-    /// <summary>Candidate members of a type; static ones, and instance ones when the type is a singleton in the given form.</summary>
-    /// <param name="type">The type as declared.</param>
-    /// <param name="singletons">The forms in which it is created once per process; empty when it is not.</param>
-    /// <param name="content">Tells own types from others.</param>
+    /// <summary>
+    /// Returns the static members that may hold state, and also the instance members if the type is a singleton.
+    /// </summary>
+    /// <param name="type">The type definition.</param>
+    /// <param name="singletons">The constructed forms of the type that are singletons. Empty if it is not a singleton.</param>
+    /// <param name="content">Distinguishes domain types from other types.</param>
     public static IEnumerable<StateMember> MembersOfType(
         INamedTypeSymbol type,
         IReadOnlyList<INamedTypeSymbol> singletons,
@@ -83,7 +85,7 @@ internal static class StateMembers
         }
     }
 
-    /// <summary>What instances of the type may keep things in: containers, and members that a constructed form may make one.</summary>
+    /// <summary>Returns the instance members that are containers, or whose type is a type parameter that could be one.</summary>
     public static IEnumerable<ISymbol> OfInstances(INamedTypeSymbol type) =>
         type.GetMembers()
             .OfType<IFieldSymbol>()
@@ -92,7 +94,7 @@ internal static class StateMembers
             )
             .Select(f => f.AssociatedSymbol ?? f);
 
-    /// <summary>True when the type has a container or a static variable at all; asks no semantic model and no index.</summary>
+    /// <summary>Returns true if the type has a container or a mutable static field. Does not use a semantic model.</summary>
     public static bool MayHold(INamedTypeSymbol type)
     {
         foreach (var member in type.GetMembers())

@@ -1,44 +1,44 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>One place that touches a member.</summary>
-/// <param name="Kind">What happens to the container; <see cref="ContainerOperation.None"/> for a read.</param>
-/// <param name="Site">The call or assignment.</param>
-/// <param name="Body">The code it stands in.</param>
+/// <summary>Represents one read or write of a member that may hold state.</summary>
+/// <param name="Kind">The operation on the container, or <see cref="ContainerOperation.None"/> for a read.</param>
+/// <param name="Site">The call, assignment or reference.</param>
+/// <param name="Body">The code body that contains the use.</param>
 internal sealed record StateUse(ContainerOperation Kind, IOperation Site, CodeBody Body)
 {
     public IOperation? Key { get; init; }
 
     public IReadOnlyList<IOperation> Values { get; init; } = [];
 
-    /// <summary>An item that is already there changes (<c>_carts[id].Items.Add(item)</c>).</summary>
+    /// <summary>True if the use modifies an item that is already stored, as in <c>_carts[id].Items.Add(item)</c>.</summary>
     public bool IsNested { get; init; }
 
-    /// <summary>The value that was there takes part in the new one (<c>+=</c>, <c>AddOrUpdate</c>).</summary>
+    /// <summary>True if the new value depends on the previous one, as with <c>+=</c> or <c>AddOrUpdate</c>.</summary>
     public bool IsReadModifyWrite { get; init; }
 
-    /// <summary>The whole container, or a scalar, is assigned.</summary>
+    /// <summary>True if the use assigns the member itself and not one of its items.</summary>
     public bool IsAssignment { get; init; }
 
-    /// <summary>The present value of a key is asked for.</summary>
+    /// <summary>True if the use looks up the current value of a key.</summary>
     public bool IsLookup { get; init; }
 
-    /// <summary>The member takes part in a condition.</summary>
+    /// <summary>True if the use is part of a condition.</summary>
     public bool IsCondition { get; init; }
 
-    /// <summary>A fetched value is more than returned: it is compared or changed.</summary>
+    /// <summary>True if the retrieved value is compared, modified or otherwise used, and not only returned.</summary>
     public bool UsesFetched { get; init; }
 
-    /// <summary>True in code that disposes or stops the owner.</summary>
+    /// <summary>True if the use is in a method that disposes or stops the containing object.</summary>
     public bool IsInShutdown =>
         Body.Owner.Name is "Dispose" or "DisposeAsync" or "StopAsync" or "StoppingAsync" or "StoppedAsync";
 
     public Location Location => Site.Syntax.GetLocation();
 
-    /// <summary>The function that runs as one: the innermost lambda that is a handler of its own, else the whole body.</summary>
+    /// <summary>The innermost enclosing lambda that runs as a separate callback, or the whole body if there is none.</summary>
     public IOperation Scope { get; } = Callbacks.GetScope(Site);
 }
 
-/// <summary>Collects what bodies do to a member.</summary>
+/// <summary>Finds and classifies the uses of a state member in a code body.</summary>
 internal static class StateUses
 {
     public static IEnumerable<StateUse> In(CodeBody body, StateMember member, BodyFlow flow)
@@ -160,10 +160,9 @@ internal static class StateUses
         }
         else
         {
-            var values = arguments
-                .Skip(isMap && arguments.Count > 1 ? 1 : 0)
-                .Take(name == "TryUpdate" ? 1 : int.MaxValue)
-                .Select(a => a.Value);
+            var keyArgumentCount = isMap && arguments.Count > 1 ? 1 : 0;
+            var maxValueCount = name == "TryUpdate" ? 1 : int.MaxValue;
+            var values = arguments.Skip(keyArgumentCount).Take(maxValueCount).Select(a => a.Value);
             yield return new StateUse(kind, call, body)
             {
                 Key = key,
@@ -223,13 +222,15 @@ internal static class StateUses
         }
     }
 
-    /// <summary>True when the member, or a local that was fetched from it, takes part in the value.</summary>
+    /// <summary>Returns true if the value is computed from the member, directly or through a local.</summary>
     private static bool Reads(IOperation value, ISymbol member, BodyFlow flow) =>
         new FlowSearch<IOperation>([value], part =>
             part is ILocalReferenceOperation local ? flow.Sources(local.Local) : part.ChildOperations
         ).Any(part => part is IMemberReferenceOperation reference && Refers(reference, member)) == true;
 
-    /// <summary>Changes of an item that was fetched from the container, directly or through a local.</summary>
+    /// <summary>
+    /// Returns the modifications of an item that was retrieved from the container, directly or through a local.
+    /// </summary>
     private static IEnumerable<StateUse> OfFetched(IOperation fetch, IOperation? key, CodeBody body, BodyFlow flow)
     {
         var locals = new HashSet<ILocalSymbol>(Fetched(fetch), SymbolEqualityComparer.Default);
@@ -275,7 +276,7 @@ internal static class StateUses
         }
     }
 
-    /// <summary>Locals that receive the fetched value: an out argument, or the declaration around the call.</summary>
+    /// <summary>Returns the locals that receive the retrieved value through an out argument, initializer or assignment.</summary>
     private static IEnumerable<ILocalSymbol> Fetched(IOperation fetch)
     {
         if (fetch is IInvocationOperation call)
@@ -342,7 +343,10 @@ internal static class StateUses
         return false;
     }
 
-    /// <summary>The reference with what stands for it: conversions, channel ends, <c>_items ??= []</c>.</summary>
+    /// <summary>
+    /// Returns the outermost expression that refers to the same container. Skips conversions, a channel's <c>Reader</c> and
+    /// <c>Writer</c>, and <c>_items ??= []</c>.
+    /// </summary>
     private static IOperation Outermost(IOperation operation)
     {
         while (

@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>Tells methods that keep what they are given (<c>room.Join(player)</c>) from those that only look at it.</summary>
+/// <summary>Detects methods that store an argument, such as <c>room.Join(player)</c>, and do not only read it.</summary>
 internal static class StoringMethod
 {
     /// <summary>
-    /// True when the method is in source and, as its syntax shows, assigns a parameter to a member or adds one to a collection.
-    /// Numbers, times and flags do not count: summing them up is statistics.
+    /// Returns true if the method is declared in source and its syntax assigns a parameter to a member or adds it to a
+    /// collection. Numbers, times and flags are ignored, because accumulating them only produces statistics.
     /// </summary>
     public static bool StoresAnArgument(IMethodSymbol method)
     {

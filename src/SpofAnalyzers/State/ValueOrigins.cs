@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>Follows values of one body back to what came from outside.</summary>
+/// <summary>Traces values in one code body back to their external inputs.</summary>
 internal sealed class ValueOrigins(BodyFlow flow)
 {
     private readonly HashSet<ILocalSymbol> _active = new(SymbolEqualityComparer.Default);
@@ -71,13 +71,13 @@ internal sealed class ValueOrigins(BodyFlow flow)
         var parameter = reference.Parameter;
         if (parameter.ContainingSymbol is IMethodSymbol { MethodKind: MethodKind.Constructor })
         {
-            // Injected once: state of the owner, not input of the call.
+            // A constructor parameter is injected once. It is state of the object, not an input of the call.
             return;
         }
 
         if (LambdaCall(reference, parameter) is { } call && IsElementwise(call))
         {
-            // The parameter of a query or of a container's factory is an item of what it is called on, or its key.
+            // The lambda parameter of a LINQ query or a container's value factory is an item of the receiver, or its key.
             Walk(call.Instance ?? call.Arguments.FirstOrDefault()?.Value, "", isThrough, origin);
             if (call.Instance is not null && call.Arguments.Length > 1)
             {
@@ -86,7 +86,7 @@ internal sealed class ValueOrigins(BodyFlow flow)
         }
         else if (InheritsContext(parameter.Type))
         {
-            // What a database context hands out is there to be read again.
+            // Data that comes from a database context can be read again.
             origin.IsRead = true;
         }
         else if (
@@ -154,7 +154,7 @@ internal sealed class ValueOrigins(BodyFlow flow)
         var isFilter = IsFilter(method);
         foreach (var argument in call.Arguments)
         {
-            // What selects or sorts items is no part of them.
+            // A filter predicate or sort key does not contribute to the resulting items.
             if (argument.Parameter?.RefKind != RefKind.Out && !(isFilter && argument.Parameter?.Ordinal > 0))
             {
                 Walk(argument.Value, "", isThrough, origin);
@@ -165,7 +165,10 @@ internal sealed class ValueOrigins(BodyFlow flow)
     private static void AddInput(ValueInput input, bool isThrough, ValueOrigin origin) =>
         (isThrough ? origin.Through : origin.Direct).Add(input);
 
-    /// <summary>The call that the parameter's lambda is an argument of; null for parameters of methods and of free lambdas.</summary>
+    /// <summary>
+    /// Returns the call that receives the lambda which declares the parameter. Returns null for a method parameter, or if the
+    /// lambda is not an argument.
+    /// </summary>
     private static IInvocationOperation? LambdaCall(IOperation use, IParameterSymbol parameter)
     {
         var lambda = use.Ancestors()
@@ -205,7 +208,10 @@ internal sealed class ValueOrigins(BodyFlow flow)
             || space is { Name: "Json", ContainingNamespace.Name: "Text" };
     }
 
-    /// <summary>What is asked for items and is no item itself: an interface, a class that holds services, one's own loading method.</summary>
+    /// <summary>
+    /// Returns true if the call goes to a provider of data and not to a data object: an interface, a class that holds services,
+    /// or a loading method of the current type.
+    /// </summary>
     private static bool IsService(IInvocationOperation call) =>
         call.Instance switch
         {

@@ -1,9 +1,11 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>Tells whether code that fills a container also writes to a store, a file or a broker: then the container is a copy.</summary>
+/// <summary>
+/// Detects writes to a store, file or broker. A container that is filled alongside such a write is only a copy.
+/// </summary>
 internal static class WriteThrough
 {
-    /// <summary>Names that say it themselves, whatever they are called on.</summary>
+    /// <summary>Method name prefixes that indicate persistence on any receiver.</summary>
     private static readonly string[] Persisting =
     [
         "SaveChanges",
@@ -15,7 +17,7 @@ internal static class WriteThrough
         "SubmitChanges",
     ];
 
-    /// <summary>Names that say it when the receiver is a store.</summary>
+    /// <summary>Method name prefixes that indicate persistence if the receiver is a store.</summary>
     private static readonly string[] Writing =
     [
         "Add",
@@ -85,7 +87,7 @@ internal static class WriteThrough
         "EventStore",
     ];
 
-    /// <summary>What is created to work with a store or broker, and leaves nothing there.</summary>
+    /// <summary>Method name prefixes that create a client-side object for a store or broker and persist nothing.</summary>
     private static readonly string[] Means =
     [
         "CreateBatch",
@@ -107,10 +109,10 @@ internal static class WriteThrough
         "CreateTransaction",
     ];
 
-    /// <summary>True when the function persists something.</summary>
+    /// <summary>Returns true if the operation contains a call that persists data.</summary>
     public static bool IsIn(IOperation scope) => scope.Descendants().OfType<IInvocationOperation>().Any(Persists);
 
-    /// <summary>True for a call that writes to a store, a file or a broker.</summary>
+    /// <summary>Returns true if the call writes to a store, a file or a broker.</summary>
     public static bool Persists(IInvocationOperation call)
     {
         var method = call.TargetMethod;
@@ -134,7 +136,7 @@ internal static class WriteThrough
             && IsStore(type);
     }
 
-    /// <summary>Collections and in-process channels of the base class library are no stores; neither is the browser session.</summary>
+    /// <summary>Returns true for in-memory types such as BCL collections, channels, memory caches and the HTTP session.</summary>
     private static bool IsInMemory(ITypeSymbol type) =>
         (ContainerOperations.IsBaseClassLibrary(type) && type.ContainingNamespace?.Name is not ("IO" or "Data" or "Common"))
         || type is { Name: "ISession", ContainingNamespace.Name: "Http" } or { Name: "IMemoryCache" }

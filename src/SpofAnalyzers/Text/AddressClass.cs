@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace Spof.Text;
 
-/// <summary>Classes of IP addresses by the ranges that the registries reserve.</summary>
+/// <summary>Classifies IP addresses by their reserved ranges.</summary>
 internal static class AddressClass
 {
     public static HostClass ClassOfAddress(IPAddress address)

@@ -1,6 +1,8 @@
 namespace Spof.Text;
 
-/// <summary>The top level of a catalog file. The code reader and the manifest reader each read their own sections of it.</summary>
+/// <summary>
+/// The top level of a catalog file. The code reader and the manifest reader each read their own sections of it.
+/// </summary>
 internal static class CatalogueFormat
 {
     /// <summary>The file name. A package can add a prefix to it, as in <c>Contoso.spof.catalogue.json</c>.</summary>
@@ -23,7 +25,9 @@ internal static class CatalogueFormat
         TerraformModules,
     ];
 
-    /// <summary>Parses a catalog and reports syntax errors and unknown sections. Returns null if the text is not a JSON object.</summary>
+    /// <summary>
+    /// Parses a catalog and reports syntax errors and unknown sections. Returns null if the text is not a JSON object.
+    /// </summary>
     public static JsonValue? Parse(string text, List<JsonError> errors)
     {
         var (root, error) = JsonReader.Parse(text);

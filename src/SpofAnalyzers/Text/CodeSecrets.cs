@@ -1,6 +1,6 @@
 namespace Spof.Text;
 
-/// <summary>Finds secrets in a line of code that no key stands beside: arguments of a call that takes credentials, and headers.</summary>
+/// <summary>Finds secrets in a line of code that have no key name, such as credential arguments and header values.</summary>
 internal static class CodeSecrets
 {
     private static readonly HashSet<string> CredentialWords = new(StringComparer.Ordinal)
@@ -24,7 +24,7 @@ internal static class CodeSecrets
         "bearer",
     };
 
-    /// <summary>Calls of a broker whose texts are names of queues, exchanges and routes, and nothing else.</summary>
+    /// <summary>Message broker methods whose string arguments are always queue, exchange or route names.</summary>
     private static readonly string[] NamingCalls =
     [
         "QueueDeclare",
@@ -41,18 +41,21 @@ internal static class CodeSecrets
     private static readonly string[] Schemes = ["Bearer ", "Basic ", "Token ", "ApiKey ", "Digest ", "Negotiate "];
 
     /// <summary>
-    /// The text behind an opening parenthesis up to its closing one, when the call's name speaks of credentials
-    /// (<c>new NetworkCredential("joe", "x")</c>); null otherwise.
+    /// Returns the range of the argument list that opens at <paramref name="parenthesis"/> if the called name suggests
+    /// credentials, as in <c>new NetworkCredential("joe", "x")</c>. Otherwise, returns null.
     /// </summary>
     public static (int Start, int End)? Arguments(string text, int parenthesis) =>
         text[parenthesis] == '(' && TakesCredentials(NameBefore(text, parenthesis))
             ? (parenthesis + 1, Close(text, parenthesis))
             : null;
 
-    /// <summary>True for the name of a call or type that speaks of credentials.</summary>
+    /// <summary>Returns true if the name of a method or type suggests that it takes credentials.</summary>
     public static bool TakesCredentials(string name) => KeyWords.SplitIntoWords(name).Any(CredentialWords.Contains);
 
-    /// <summary>The value of an <c>Authorization</c> header whose scheme starts here (<c>Bearer eyJ…</c>); null otherwise.</summary>
+    /// <summary>
+    /// Returns the range of the token in an <c>Authorization</c> value, such as <c>Bearer eyJ…</c>, whose scheme starts at the
+    /// index. Returns null if there is none.
+    /// </summary>
     public static (int Start, int End)? Header(string text, int at)
     {
         foreach (var scheme in Schemes)
@@ -80,10 +83,10 @@ internal static class CodeSecrets
         return null;
     }
 
-    /// <summary>True for a string literal that opens here and holds no address, which would be shown without its secrets anyway.</summary>
+    /// <summary>Returns true if a string literal starts at the index and is not a URI. URIs are redacted separately.</summary>
     public static bool IsLiteral(string text, int at) => text[at] == '"' && UriText.SchemeLength(text, at + 1) == 0;
 
-    /// <summary>Index behind the string literal that opens here.</summary>
+    /// <summary>Returns the index just after the string literal that starts at the given index.</summary>
     public static int LiteralEnd(string text, int at)
     {
         var close = at + 1;
@@ -96,9 +99,10 @@ internal static class CodeSecrets
     }
 
     /// <summary>
-    /// The line without its bare literals where it speaks of a secret, holds the id of an access key, or names a host whose addresses are secrets: one of them may be what goes
-    /// into <c>"Password=" + pw</c> or behind <c>"https://hook.acme.com/in/" + key</c>, whatever the variable is called. Addresses, texts with
-    /// pairs of their own and names of keys (<c>["Db"]</c>) stay for those who look for secrets in them.
+    /// Masks the standalone string literals in a line that has a secret key, an access key ID, or a host whose URLs are secrets.
+    /// Any such literal may end up in <c>"Password=" + pw</c> or <c>"https://hook.acme.com/in/" + key</c>, whatever its variable
+    /// is named. URIs, literals with key-value pairs, and indexer keys such as <c>["Db"]</c> are left for the later redaction
+    /// steps.
     /// </summary>
     public static string WithoutBareLiterals(string line)
     {
@@ -108,7 +112,8 @@ internal static class CodeSecrets
             return line;
         }
 
-        // "cancellationToken: ct" speaks of a token that is no secret. That alone does not clear its neighbours, only those that are names for sure.
+        // "cancellationToken: ct" is not a secret. If it is the only match, broker names are shown and other literals stay
+        // masked.
         var showsNames = !holdsKey && !SecretPairs.Any(line.Replace("cancellationToken:", "cancel:"));
         var result = new System.Text.StringBuilder(line.Length);
         var calls = new Stack<string>();
@@ -139,7 +144,7 @@ internal static class CodeSecrets
         return result.ToString();
     }
 
-    /// <summary>The name of the call or type whose arguments open here; empty where there is none.</summary>
+    /// <summary>Returns the method or type name before an opening parenthesis, or an empty string if there is none.</summary>
     private static string NameBefore(string text, int parenthesis)
     {
         var start = parenthesis;
@@ -151,10 +156,10 @@ internal static class CodeSecrets
         return text.Substring(start, parenthesis - start);
     }
 
-    /// <summary>The id of an access key of Amazon stands beside the key itself.</summary>
+    /// <summary>Returns true if the line contains an AWS access key ID, which usually appears next to the secret key.</summary>
     private static bool NamesAccessKey(string line) => line.Contains("\"AKIA") || line.Contains("\"ASIA");
 
-    /// <summary>True when a literal of the line begins with an address of a host that tells its callers apart by secret paths.</summary>
+    /// <summary>Returns true if the line contains a URL of a host that identifies its callers by a secret path.</summary>
     private static bool NamesSecretAddress(string line)
     {
         for (
@@ -189,10 +194,12 @@ internal static class CodeSecrets
             }
             else
             {
-                depth +=
-                    text[i] == '(' ? 1
-                    : text[i] == ')' ? -1
-                    : 0;
+                depth += text[i] switch
+                {
+                    '(' => 1,
+                    ')' => -1,
+                    _ => 0,
+                };
                 if (depth == 0)
                 {
                     return i;

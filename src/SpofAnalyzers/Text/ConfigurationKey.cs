@@ -1,11 +1,14 @@
 namespace Spof.Text;
 
-/// <summary>Names of configuration values: <c>ConnectionStrings:Main</c>, <c>ConnectionStrings__Main</c>, <c>SQLCONNSTR_Main</c> are one.</summary>
+/// <summary>
+/// Normalizes and classifies configuration keys. <c>ConnectionStrings:Main</c>, <c>ConnectionStrings__Main</c> and
+/// <c>SQLCONNSTR_Main</c> are the same key.
+/// </summary>
 internal static class ConfigurationKey
 {
     public const string ConnectionStrings = "ConnectionStrings:";
 
-    /// <summary>Prefixes by which Azure App Service hands over connection strings.</summary>
+    /// <summary>The environment variable prefixes that Azure App Service uses for connection strings.</summary>
     private static readonly string[] ConnectionPrefixes =
     [
         "SQLCONNSTR_",
@@ -46,7 +49,9 @@ internal static class ConfigurationKey
         "pghost",
     ];
 
-    /// <summary>Leaf names of values that look like endpoints and are none: listeners, origins, identifiers, links.</summary>
+    /// <summary>
+    /// Key names whose values look like endpoints but are never called: listeners, origins, identifiers and links.
+    /// </summary>
     private static readonly HashSet<string> NeverEndpoints = new(StringComparer.Ordinal)
     {
         "allowedhosts",
@@ -74,7 +79,9 @@ internal static class ConfigurationKey
         "callbackurl",
     };
 
-    /// <summary>The form with ':' that configuration uses; keys are compared without case.</summary>
+    /// <summary>
+    /// Converts a key to the colon-separated form of .NET configuration. Compare the result case-insensitively.
+    /// </summary>
     public static string Normalize(string name)
     {
         foreach (var prefix in ConnectionPrefixes)
@@ -92,7 +99,7 @@ internal static class ConfigurationKey
         string.Equals(a, b, StringComparison.OrdinalIgnoreCase)
         || string.Equals(Normalize(a), Normalize(b), StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>The last segment that is not an array index.</summary>
+    /// <summary>Returns the last segment of the key that is not an array index.</summary>
     public static string Leaf(string key)
     {
         var end = key.Length;
@@ -109,7 +116,9 @@ internal static class ConfigurationKey
         }
     }
 
-    /// <summary>True when a bare word under this key means a host (<c>DB_HOST</c>, <c>Redis:Endpoint</c>).</summary>
+    /// <summary>
+    /// Returns true if the key indicates that its value is a host, as in <c>DB_HOST</c> or <c>Redis:Endpoint</c>.
+    /// </summary>
     public static bool SaysHost(string key)
     {
         var last = KeyWords.SplitIntoWords(Leaf(Normalize(key)));
@@ -130,7 +139,7 @@ internal static class ConfigurationKey
             || (word is "addr" or "hosturl");
     }
 
-    /// <summary>True for keys whose value looks like an endpoint that the program calls and is none.</summary>
+    /// <summary>Returns true for a key whose value looks like an endpoint but is never called by the program.</summary>
     public static bool IsNeverEndpoint(string key)
     {
         var normalized = Normalize(key);
@@ -153,7 +162,7 @@ internal static class ConfigurationKey
             || (compact == "endpoint" && normalized.IndexOf("Rules:", StringComparison.OrdinalIgnoreCase) >= 0);
     }
 
-    /// <summary>True for addresses of telemetry collectors, whose loss stops nothing.</summary>
+    /// <summary>Returns true for the key of a telemetry collector's address. A collector's failure causes no outage.</summary>
     public static bool IsTelemetry(string key)
     {
         var compact = KeyWords.Compact(key);

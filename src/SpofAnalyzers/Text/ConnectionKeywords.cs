@@ -2,7 +2,10 @@ using System.Text;
 
 namespace Spof.Text;
 
-/// <summary>Keywords of an ADO.NET style connection string; looked up without case and spaces. User names and secrets are dropped.</summary>
+/// <summary>
+/// Holds the keywords of an ADO.NET-style connection string. Lookups ignore case and spaces. The values of user names and secrets
+/// are discarded.
+/// </summary>
 internal sealed class ConnectionKeywords
 {
     private static readonly HashSet<string> UserKeys = new(StringComparer.Ordinal)
@@ -18,18 +21,20 @@ internal sealed class ConnectionKeywords
     private readonly Dictionary<string, string> _values = new(StringComparer.Ordinal);
     private readonly HashSet<string> _dropped = new(StringComparer.Ordinal);
 
-    /// <summary>Storage account; kept because the host is built from it, although it names an account.</summary>
+    /// <summary>
+    /// The Azure Storage account name. Unlike other account names it is kept, because it is part of the host name.
+    /// </summary>
     public string? StorageAccount { get; private set; }
 
     public int Count => _values.Count + _dropped.Count;
 
-    /// <summary>The value of a keyword, or null when it is absent or was dropped as secret.</summary>
-    /// <param name="compactName">Name in lower case without spaces.</param>
+    /// <summary>Gets the value of a keyword, or null if the keyword is absent or its value was discarded as a secret.</summary>
+    /// <param name="compactName">The keyword in lowercase, without spaces.</param>
     public string? this[string compactName] => _values.TryGetValue(compactName, out var value) ? value : null;
 
     public IEnumerable<KeyValuePair<string, string>> All => _values;
 
-    /// <summary>True when the keyword is there, also when its value was dropped.</summary>
+    /// <summary>Returns true if the keyword is present, even if its value was discarded.</summary>
     public bool Has(string compactName) => _values.ContainsKey(compactName) || _dropped.Contains(compactName);
 
     public bool HasAny(params string[] compactNames) => Array.Exists(compactNames, Has);
@@ -49,7 +54,9 @@ internal sealed class ConnectionKeywords
 
     public bool IsTrue(string compactName) => this[compactName]?.ToLowerInvariant() is "true" or "yes" or "1" or "on";
 
-    /// <summary>Reads <c>key=value;key='va;lue'</c>; null when the text does not start with a keyword.</summary>
+    /// <summary>
+    /// Parses text such as <c>key=value;key='va;lue'</c>. Returns null if the text does not start with a keyword.
+    /// </summary>
     public static ConnectionKeywords? Read(string text)
     {
         ConnectionKeywords? found = null;
@@ -91,7 +98,9 @@ internal sealed class ConnectionKeywords
         }
     }
 
-    /// <summary>The pair at <paramref name="at"/>, or null for an empty or malformed piece; moves behind its semicolon.</summary>
+    /// <summary>
+    /// Reads the pair at <paramref name="at"/> and advances past its semicolon. Returns null if it is empty or malformed.
+    /// </summary>
     internal static (string Key, string Value)? Next(string text, ref int at)
     {
         var start = at;

@@ -1,9 +1,11 @@
 namespace Spof.Text;
 
-/// <summary>Picks what decides about failover out of keywords and query parameters and spells it in one way.</summary>
+/// <summary>
+/// Extracts failover options from connection string keywords and query parameters, and normalizes their spelling.
+/// </summary>
 internal static class ConnectionOptions
 {
-    /// <summary>The client stays with the member of a cluster that it names.</summary>
+    /// <summary>The option that makes the client connect only to the named cluster member.</summary>
     public const string Direct = "directConnection";
 
     private static readonly Dictionary<string, string> Names = new(StringComparer.Ordinal)
@@ -56,7 +58,10 @@ internal static class ConnectionOptions
         }
     }
 
-    /// <summary>Adds the option when it is one of ours and its value is harmless; a switch that is on is written by its name alone.</summary>
+    /// <summary>
+    /// Adds the option if it is a known failover option and its value is safe to show. An enabled Boolean option is added by name
+    /// only.
+    /// </summary>
     public static void AddOption(string compactName, string value, List<string> options)
     {
         if (!Names.TryGetValue(compactName, out var name))

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Spof.Text;
 
-/// <summary>Finds the driver of a connection string by its keywords and reads the hosts the way that driver does.</summary>
+/// <summary>Infers the provider of a connection string from its keywords, and parses the hosts as that provider does.</summary>
 internal static class ConnectionStringText
 {
     private static readonly string[] ServerKeys =
@@ -69,7 +69,9 @@ internal static class ConnectionStringText
 
     private static readonly string[] FileEndings = [".db", ".sqlite", ".sqlite3", ".db3", ".sdf", ".litedb"];
 
-    /// <summary>True when a keyword carries a host, a file or an endpoint, so that the text is a connection string at all.</summary>
+    /// <summary>
+    /// Returns true if a keyword specifies a host, file or endpoint, which identifies the text as a connection string.
+    /// </summary>
     public static bool NamesAnEndpoint(ConnectionKeywords keywords) =>
         keywords.HasAny(ServerKeys)
         || keywords.HasAny("filename", "usedevelopmentstorage", "defaultendpointsprotocol", "accountendpoint")
@@ -139,7 +141,7 @@ internal static class ConnectionStringText
             return ConnectionProvider.LiteDb;
         }
 
-        // "Data Source" alone is a file: a server would need a database or a login.
+        // "Data Source" without other keywords names a file, because a server would also need a database or a login.
         var isAlone = keywords.Count == 1 && keywords.Has("datasource") && source.IndexOfAny(['.', ',', '\\', ':', '(']) < 0;
         if (
             isAlone
@@ -169,7 +171,8 @@ internal static class ConnectionStringText
         var isMySql = port == "3306" || keywords.HasAny("uid", "pwd") || keywords.HasAny(MySqlMarks);
         if (keywords.HasAny("host", "hosts"))
         {
-            // SqlClient rejects "Host"; "SslMode" alone is known to Npgsql and MySqlConnector.
+            // SqlClient rejects "Host". "SslMode" does not identify the provider, because Npgsql and MySqlConnector both accept
+            // it.
             return port == "3306" || (isMySql && !keywords.Has("username") && port != "5432")
                 ? ConnectionProvider.MySql
                 : ConnectionProvider.PostgreSql;
@@ -228,7 +231,9 @@ internal static class ConnectionStringText
         }
     }
 
-    /// <summary><c>tcp:host\instance,1433</c>: the comma is the port.</summary>
+    /// <summary>
+    /// Adds the endpoint of a SQL Server data source such as <c>tcp:host\instance,1433</c>. A comma precedes the port.
+    /// </summary>
     private static void AddSqlServer(string source, string? database, List<ParsedEndpoint> endpoints)
     {
         var text = source.Trim();
@@ -249,7 +254,10 @@ internal static class ConnectionStringText
         }
     }
 
-    /// <summary><c>a,b:5433</c>, or <c>(address=a:3306,priority=1),(address=b)</c> of MySql.Data: the comma is the next host.</summary>
+    /// <summary>
+    /// Adds the endpoints of a comma-separated host list, such as <c>a,b:5433</c> or MySql.Data's
+    /// <c>(address=a:3306,priority=1),(address=b)</c>.
+    /// </summary>
     private static void AddList(string servers, int? port, string? database, List<ParsedEndpoint> endpoints)
     {
         foreach (var piece in servers.Split([',', '(', ')'], StringSplitOptions.RemoveEmptyEntries))
@@ -311,7 +319,7 @@ internal static class ConnectionStringText
     private static bool IsEndpointKey(string compact) =>
         compact.EndsWith("endpoint", StringComparison.Ordinal) || compact is "url" or "uri" or "baseurl" or "serviceurl";
 
-    /// <summary>True for the place of a database that is a file, or in memory.</summary>
+    /// <summary>Returns true if the data source is a database file or an in-memory database.</summary>
     public static bool IsFile(string source) =>
         source == ":memory:"
         || source.StartsWith("file:", StringComparison.OrdinalIgnoreCase)

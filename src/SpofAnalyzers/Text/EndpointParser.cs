@@ -1,15 +1,20 @@
 namespace Spof.Text;
 
-/// <summary>Reads the endpoints out of a configuration value or connection string. Never keeps user names, passwords or keys.</summary>
+/// <summary>
+/// Parses the endpoints in a configuration value or connection string. Never keeps user names, passwords or keys.
+/// </summary>
 internal static class EndpointParser
 {
     private const int MaxLength = 16_000;
 
-    /// <param name="value">The value as written.</param>
-    /// <param name="provider">Who receives it, when known: a comma means "port" for SQL Server and "next host" for most others.</param>
+    /// <summary>Parses a value. Returns <see cref="ParsedAddress.Nothing"/> if the value has no recognized form.</summary>
+    /// <param name="value">The raw value.</param>
+    /// <param name="provider">
+    /// The provider, if known. A comma precedes the port for SQL Server, and the next host for most others.
+    /// </param>
     public static ParsedAddress Parse(string value, ConnectionProvider provider = ConnectionProvider.Unknown)
     {
-        // A quote at the end alone closes a quoted value, such as a password.
+        // Trim quotes only if the text starts with one. A trailing quote alone closes a quoted value, such as a password.
         var text = value.Trim();
         text = text.StartsWith("\"", StringComparison.Ordinal) ? text.Trim('"').Trim() : text;
         if (text.Length is 0 or > MaxLength)
@@ -49,7 +54,7 @@ internal static class EndpointParser
         return ConnectionStringText.IsFile(text) ? ParsedAddress.Nothing : Hosts(text, provider);
     }
 
-    /// <summary><c>host:port</c>, bare hosts, and lists of them.</summary>
+    /// <summary>Parses one or more hosts, each with an optional port.</summary>
     private static ParsedAddress Hosts(string text, ConnectionProvider provider)
     {
         var endpoints = new List<ParsedEndpoint>();
@@ -62,7 +67,7 @@ internal static class EndpointParser
                 return ParsedAddress.Nothing;
             }
 
-            // "name/path" without a port is a path or an image, and "postgres:16" a version.
+            // "name/path" without a port is a path or an image name, and the number in "postgres:16" is a version.
             if ((slash >= 0 && port is null) || (port is { } number && !IsPlausible(number)))
             {
                 return ParsedAddress.Nothing;
@@ -72,14 +77,17 @@ internal static class EndpointParser
             endpoints.Add(new ParsedEndpoint(host, port));
         }
 
-        return endpoints.Count == 0
-            ? ParsedAddress.Nothing
-            : new ParsedAddress
-            {
-                Form = hasPort ? AddressForm.HostAndPort : AddressForm.Word,
-                Provider = provider,
-                Endpoints = endpoints,
-            };
+        if (endpoints.Count == 0)
+        {
+            return ParsedAddress.Nothing;
+        }
+
+        return new ParsedAddress
+        {
+            Form = hasPort ? AddressForm.HostAndPort : AddressForm.Word,
+            Provider = provider,
+            Endpoints = endpoints,
+        };
     }
 
     private static bool IsPlausible(int port) => port >= 80 || port is 21 or 22 or 25 or 53;

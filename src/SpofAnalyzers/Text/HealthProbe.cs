@@ -1,6 +1,6 @@
 namespace Spof.Text;
 
-/// <summary>Tells addresses that are asked only whether somebody is well from addresses that are used.</summary>
+/// <summary>Recognizes addresses that are used only for health checks.</summary>
 internal static class HealthProbe
 {
     private static readonly string[] Pages =
@@ -16,7 +16,9 @@ internal static class HealthProbe
         "readiness",
     ];
 
-    /// <summary>True for a key that speaks of health checks (<c>OrdersUrlHC</c>, <c>HealthChecksUI:HealthChecks:0:Uri</c>).</summary>
+    /// <summary>
+    /// Returns true for a health check key, such as <c>OrdersUrlHC</c> or <c>HealthChecksUI:HealthChecks:0:Uri</c>.
+    /// </summary>
     public static bool IsKey(string key)
     {
         var words = KeyWords.SplitIntoWords(key);
@@ -34,7 +36,9 @@ internal static class HealthProbe
         return words.Count > 1 && words[words.Count - 1] == "hc";
     }
 
-    /// <summary>True for the path of a health page: <c>/hc</c>, <c>/healthz</c>, <c>/health/ready</c>, <c>/actuator/health</c>.</summary>
+    /// <summary>
+    /// Returns true for a path such as <c>/hc</c>, <c>/healthz</c>, <c>/health/ready</c> or <c>/actuator/health</c>.
+    /// </summary>
     public static bool IsPath(string? path)
     {
         var segments = (path ?? "").Split(['/'], StringSplitOptions.RemoveEmptyEntries);

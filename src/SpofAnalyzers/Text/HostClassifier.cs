@@ -2,7 +2,7 @@ using System.Net;
 
 namespace Spof.Text;
 
-/// <summary>Decides from its text alone what a host is; the first rule that fits wins.</summary>
+/// <summary>Classifies a host by its name or address, without DNS lookups. The first matching rule applies.</summary>
 internal static class HostClassifier
 {
     private static readonly char[] PlaceholderMarks = ['{', '}', '<', '>', '$', '%'];
@@ -38,9 +38,10 @@ internal static class HostClassifier
         ".private",
     ];
 
-    /// <param name="host">Host of a URI or connection string; brackets, a trailing dot and case do not matter.</param>
-    /// <param name="context">Own domains and extra hosts.</param>
-    /// <param name="path">Path of the URI where there is one: a few services share their host with a web site.</param>
+    /// <summary>Classifies a host name or IP address.</summary>
+    /// <param name="host">The host of a URI or connection string. Brackets, a trailing dot and case are ignored.</param>
+    /// <param name="context">The configured domains and third-party hosts.</param>
+    /// <param name="path">The URI path, if any. It identifies services that share their host with a website.</param>
     public static HostVerdict Classify(string host, HostContext context, string? path = null)
     {
         var name = Normalize(host);
@@ -63,8 +64,8 @@ internal static class HostClassifier
     }
 
     /// <summary>
-    /// True when the first label carries the number of an instance (<c>db01</c>, <c>sql-2</c>, <c>web3.corp</c>), so that the name
-    /// means one machine; a version (<c>api-v2</c>) is no instance.
+    /// Returns true if the first label has an instance number, as in <c>db01</c>, <c>sql-2</c> or <c>web3.corp</c>, so that the
+    /// name identifies one machine. A version, as in <c>api-v2</c>, is not an instance number.
     /// </summary>
     public static bool IsNumbered(string host)
     {
@@ -99,7 +100,7 @@ internal static class HostClassifier
         return false;
     }
 
-    /// <summary>Lower case, without brackets and without the dot of a fully qualified name.</summary>
+    /// <summary>Returns the host in lowercase, without brackets or a trailing dot.</summary>
     public static string Normalize(string host)
     {
         var name = host.Trim();
@@ -167,12 +168,17 @@ internal static class HostClassifier
             return new(HostClass.Own, null);
         }
 
-        return KnownHosts.SaasCategory(name, path) is { } category
-            ? new(HostClass.Saas, category)
-            : new(KnownHosts.IsManaged(name) ? HostClass.CloudManaged : HostClass.PublicName, null);
+        if (KnownHosts.SaasCategory(name, path) is { } category)
+        {
+            return new(HostClass.Saas, category);
+        }
+
+        return new(KnownHosts.IsManaged(name) ? HostClass.CloudManaged : HostClass.PublicName, null);
     }
 
-    /// <summary>What the options say about a name, which counts more than what it looks like; null when they say nothing.</summary>
+    /// <summary>
+    /// Returns the classification that the options configure for the name, or null. It overrides the heuristics.
+    /// </summary>
     private static HostVerdict? Stated(string name, HostContext context)
     {
         foreach (var third in context.ThirdPartyHosts)
@@ -215,7 +221,8 @@ internal static class HostClassifier
             return true;
         }
 
-        // "todo" and "your" count from the start of a label: yourstore.com, todo.contoso.com, but not mytodoapp or armyourself.
+        // "your" and "todo" match only at the start of a label: yourstore.com and todo.contoso.com, but not armyourself or
+        // mytodoapp.
         for (var start = 0; start >= 0 && start < name.Length; start = NextLabel(name, start))
         {
             if (
@@ -230,7 +237,7 @@ internal static class HostClassifier
         return false;
     }
 
-    /// <summary>Where the label after the next dot begins; -1 after the last.</summary>
+    /// <summary>Returns the index of the label after the next dot, or -1 if there are no more labels.</summary>
     internal static int NextLabel(string name, int start)
     {
         var dot = name.IndexOf('.', start);
@@ -268,7 +275,10 @@ internal static class HostClassifier
         return false;
     }
 
-    /// <summary>The domain that an owner registers: <c>contoso.co.uk</c> of <c>db.contoso.co.uk</c>; a name without dots itself.</summary>
+    /// <summary>
+    /// Returns the registrable domain, such as <c>contoso.co.uk</c> for <c>db.contoso.co.uk</c>. A name without dots is returned
+    /// unchanged.
+    /// </summary>
     internal static string RegistrableDomain(string name)
     {
         var labels = name.Split('.');
@@ -283,7 +293,9 @@ internal static class HostClassifier
 
     private static string RegistrableName(string name) => RegistrableDomain(name).Split('.')[0];
 
-    /// <summary>The address, or null for a name. Forms that only a C library reads as an address ("1", "10.1") are names.</summary>
+    /// <summary>
+    /// Parses an IP address. Returns null for a name, and for short forms such as "10.1" that only C libraries accept.
+    /// </summary>
     internal static IPAddress? ParseAddress(string name)
     {
         if (name.IndexOf(':') >= 0)

@@ -1,6 +1,6 @@
 namespace Spof.Text;
 
-/// <summary>What a host name or address is, as far as its text shows.</summary>
+/// <summary>The category of a host name or IP address, as determined from its text.</summary>
 internal enum HostClass
 {
     None,
@@ -18,8 +18,8 @@ internal enum HostClass
     Internal,
 
     /// <summary>
-    /// A name with dots under no top-level domain, so that only the own network can answer to it: a container (<c>catalog.api</c>), a service
-    /// in a namespace (<c>db.orders</c>), a directory domain (<c>sql01.contoso.loc</c>).
+    /// A dotted name without a public top-level domain, which only a private network can resolve. Examples are a container
+    /// (<c>catalog.api</c>), a service in a namespace (<c>db.orders</c>) and a directory domain (<c>sql01.contoso.loc</c>).
     /// </summary>
     PrivateName,
     Own,
@@ -28,11 +28,16 @@ internal enum HostClass
     PublicName,
 }
 
-/// <param name="Class">What the host is.</param>
-/// <param name="Category">For <see cref="HostClass.Saas"/>: payments, identity, email, …; else null.</param>
+/// <summary>The result of classifying a host.</summary>
+/// <param name="Class">The class of the host.</param>
+/// <param name="Category">
+/// For <see cref="HostClass.Saas"/>, the kind of service, such as payments or email. Otherwise, null.
+/// </param>
 internal readonly record struct HostVerdict(HostClass Class, string? Category);
 
-/// <summary>What the classifier knows about the code base: its own domains and the extra third parties of the options.</summary>
+/// <summary>
+/// Holds the project-specific inputs of host classification: own domains, third-party hosts and managed suffixes.
+/// </summary>
 internal sealed class HostContext
 {
     public static HostContext Empty { get; } = new([], [], []);
@@ -49,14 +54,15 @@ internal sealed class HostContext
     }
 
     /// <summary>
-    /// Host suffixes that belong to the owner of the code (<c>spof.internal_domains</c>). An entry without a dot, such as the first
-    /// segment of the root namespace, is the name of a registrable domain: <c>contoso</c> owns <c>contoso.com</c> and <c>contoso.co.uk</c>.
+    /// The host suffixes that belong to the owner of the code (<c>spof.internal_domains</c>). An entry without a dot, such as the
+    /// first segment of the root namespace, matches any top-level domain: <c>contoso</c> matches <c>contoso.com</c> and
+    /// <c>contoso.co.uk</c>.
     /// </summary>
     public IReadOnlyList<string> OwnDomains { get; }
 
-    /// <summary>Extra suffixes of third parties with their category (<c>spof.third_party_hosts</c>).</summary>
+    /// <summary>Additional third-party host suffixes, each with its category (<c>spof.third_party_hosts</c>).</summary>
     public IReadOnlyList<KeyValuePair<string, string>> ThirdPartyHosts { get; }
 
-    /// <summary>Extra suffixes with failover behind one name (<c>spof.managed_suffixes</c>).</summary>
+    /// <summary>Additional suffixes of hosts that provide failover behind a single name (<c>spof.managed_suffixes</c>).</summary>
     public IReadOnlyList<string> ManagedSuffixes { get; }
 }

@@ -1,6 +1,6 @@
 namespace Spof.Text;
 
-/// <summary>Lists of hosts in the options: an entry means the host itself and what is below it.</summary>
+/// <summary>Matches hosts against a configured list. An entry matches the host itself and all of its subdomains.</summary>
 internal static class HostSuffixes
 {
     public static bool Contain(IReadOnlyCollection<string> list, string host)

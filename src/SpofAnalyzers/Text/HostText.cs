@@ -2,10 +2,15 @@ using System.Globalization;
 
 namespace Spof.Text;
 
-/// <summary>Reads <c>host</c>, <c>host:port</c> and <c>[v6]:port</c>; placeholders such as <c>${DB_HOST:-db}</c> count as one opaque host.</summary>
+/// <summary>
+/// Parses <c>host</c>, <c>host:port</c> and <c>[IPv6]:port</c>. A placeholder such as <c>${DB_HOST:-db}</c> is treated as a
+/// single opaque host.
+/// </summary>
 internal static class HostText
 {
-    /// <summary>The host and port, or null when the text is neither (which may then be part of a secret).</summary>
+    /// <summary>
+    /// Returns the host and optional port, or null if the text is not a host. Such text may be part of a secret.
+    /// </summary>
     public static (string Host, int? Port)? Split(string text)
     {
         text = text.Trim();
@@ -16,18 +21,7 @@ internal static class HostText
 
         if (text[0] == '[')
         {
-            var close = text.IndexOf(']');
-            if (close < 0 || text.IndexOf(':') > close || text.IndexOf(':') < 0)
-            {
-                return null;
-            }
-
-            var after = text.Substring(close + 1);
-            var v6 = HostClassifier.Normalize(text.Substring(0, close + 1));
-            return HostClassifier.ParseAddress(v6) is null ? null
-                : after.Length == 0 ? (v6, null)
-                : after[0] == ':' && Port(after.Substring(1)) is { } port ? (v6, port)
-                : null;
+            return ParseBracketedIPv6(text);
         }
 
         var colon = IndexOf(text, 0, text.Length, ':');
@@ -43,9 +37,35 @@ internal static class HostText
             return null;
         }
 
-        return Port(rest) is { } number ? (Normalize(host), number)
-            : IsPlaceholder(rest) ? (Normalize(host), null)
-            : null;
+        if (Port(rest) is { } number)
+        {
+            return (Normalize(host), number);
+        }
+
+        return IsPlaceholder(rest) ? (Normalize(host), null) : null;
+    }
+
+    private static (string Host, int? Port)? ParseBracketedIPv6(string text)
+    {
+        var close = text.IndexOf(']');
+        if (close < 0 || text.IndexOf(':') > close || text.IndexOf(':') < 0)
+        {
+            return null;
+        }
+
+        var address = HostClassifier.Normalize(text.Substring(0, close + 1));
+        if (HostClassifier.ParseAddress(address) is null)
+        {
+            return null;
+        }
+
+        var suffix = text.Substring(close + 1);
+        if (suffix.Length == 0)
+        {
+            return (address, null);
+        }
+
+        return suffix[0] == ':' && Port(suffix.Substring(1)) is { } port ? (address, port) : null;
     }
 
     public static int? Port(string text) =>
@@ -53,7 +73,7 @@ internal static class HostText
             ? port
             : null;
 
-    /// <summary>True when the text can be a host: letters, digits, '-', '.', '_', or a placeholder between them.</summary>
+    /// <summary>Returns true if the text can be a host: it consists of letters, digits, '-', '.', '_' and placeholders.</summary>
     public static bool IsHost(string text)
     {
         if (text.Length is 0 or > 253)
@@ -92,7 +112,7 @@ internal static class HostText
         return depth == 0 && (text.Any(char.IsLetterOrDigit));
     }
 
-    /// <summary>First of the characters outside of placeholder braces, or -1.</summary>
+    /// <summary>Returns the index of the first of the characters that is outside placeholder braces, or -1.</summary>
     public static int IndexOf(string text, int start, int end, params char[] wanted)
     {
         var depth = 0;
@@ -113,11 +133,13 @@ internal static class HostText
             }
         }
 
-        // A brace that never closes is no placeholder.
+        // An unclosed brace does not start a placeholder.
         return depth == 0 ? -1 : text.IndexOfAny(wanted, start, end - start);
     }
 
-    /// <summary>The pieces between the separators, outside of placeholder braces.</summary>
+    /// <summary>
+    /// Splits the text at separators outside placeholder braces. Entries are trimmed and empty ones are skipped.
+    /// </summary>
     public static IEnumerable<string> Pieces(string text, params char[] separators)
     {
         var start = 0;
@@ -138,10 +160,10 @@ internal static class HostText
     private static bool IsPlaceholder(string text) =>
         text.Length > 2 && (text[0] is '{' or '<' or '$' or '#' or '%') && text[text.Length - 1] is '}' or '>' or '%' or '#';
 
-    /// <summary>A listener's wildcard means every address of the machine.</summary>
+    /// <summary>Normalizes a host. The listener wildcards <c>*</c> and <c>+</c> become <c>0.0.0.0</c>.</summary>
     private static string Normalize(string host) => host is "*" or "+" ? "0.0.0.0" : HostClassifier.Normalize(host);
 
-    /// <summary>Service discovery calls a named endpoint of a service <c>_name.service</c>.</summary>
+    /// <summary>Returns the service name from <c>_name.service</c>, the service discovery syntax for a named endpoint.</summary>
     public static string WithoutEndpointName(string host) =>
         host.StartsWith("_", StringComparison.Ordinal) && host.Split('.') is [_, var service] ? service : host;
 }

@@ -1,9 +1,9 @@
 namespace Spof.Text;
 
-/// <summary>Names that mean one machine of several: <c>db01</c>, <c>sql-2</c>, <c>web3.corp</c>, <c>kafka-0.kafka</c>.</summary>
+/// <summary>Recognizes host names that identify one machine, such as <c>db01</c>, <c>sql-2</c> or <c>kafka-0.kafka</c>.</summary>
 internal static class InstanceName
 {
-    /// <summary>Terms that end in a digit and number nothing.</summary>
+    /// <summary>Technical terms that end in digits which are not an instance number.</summary>
     private static readonly HashSet<string> Terms = new(StringComparer.Ordinal)
     {
         "oauth2",
@@ -35,7 +35,7 @@ internal static class InstanceName
         "l7",
     };
 
-    /// <summary>Products whose image is often named with its version: <c>postgres16</c>, <c>redis7</c>.</summary>
+    /// <summary>Products whose host name often includes the version, as in <c>postgres16</c> or <c>redis7</c>.</summary>
     private static readonly HashSet<string> Versioned = new(StringComparer.Ordinal)
     {
         "postgres",
@@ -56,9 +56,9 @@ internal static class InstanceName
         "opensearch",
     };
 
-    /// <summary>True for a name inside of the own network whose first label ends with the number of an instance.</summary>
-    /// <param name="host">Host as the parser gives it.</param>
-    /// <param name="context">Options.</param>
+    /// <summary>Returns true for a private or own-domain host whose first label ends with an instance number.</summary>
+    /// <param name="host">The normalized host.</param>
+    /// <param name="context">The host classification options.</param>
     public static bool Is(string host, HostContext context) =>
         HostClassifier.Classify(host, context).Class
             is HostClass.SingleLabel
@@ -96,6 +96,9 @@ internal static class InstanceName
 
     private static bool IsYear(string number) => number.Length == 4 && number.StartsWith("20", StringComparison.Ordinal);
 
-    /// <summary>No instance has such a number: 4 and above, unless it is padded (<c>redis7</c> and <c>postgres16</c>, but not <c>redis2</c> or <c>redis07</c>).</summary>
+    /// <summary>
+    /// Returns true if the number is more likely a version than an instance: 4 or greater, without a leading zero. <c>redis7</c>
+    /// and <c>postgres16</c> have versions, but <c>redis2</c> and <c>redis07</c> do not.
+    /// </summary>
     private static bool IsVersion(string number) => number[0] is >= '4' and <= '9' || (number.Length > 1 && number[0] != '0');
 }

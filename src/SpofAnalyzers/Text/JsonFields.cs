@@ -116,7 +116,9 @@ internal sealed class JsonFields
         return GetStrings(name);
     }
 
-    /// <summary>Returns the index of the property's value in <paramref name="choices"/>, or null if the property is absent.</summary>
+    /// <summary>
+    /// Returns the index of the property's value in <paramref name="choices"/>, or null if the property is absent.
+    /// </summary>
     public int? GetChoice(string name, params string[] choices)
     {
         if (GetString(name) is not { } text)

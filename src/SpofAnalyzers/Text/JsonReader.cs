@@ -4,8 +4,8 @@ using System.Text;
 namespace Spof.Text;
 
 /// <summary>
-/// Reads JSON the way .NET configuration does, with comments, trailing commas and a byte-order mark, and keeps the position of every
-/// key and value. Never throws; broken text gives an error with its position.
+/// Parses JSON as .NET configuration does, allowing comments, trailing commas and a byte-order mark, and records the position of
+/// every key and value. Never throws: invalid text produces an error with its position.
 /// </summary>
 internal sealed class JsonReader
 {
@@ -147,7 +147,9 @@ internal sealed class JsonReader
         }
     }
 
-    /// <summary>Takes a comma, or stays before the closing bracket.</summary>
+    /// <summary>
+    /// Consumes a comma, or stops before the closing bracket. Records an error and returns false for anything else.
+    /// </summary>
     private bool Separator(char close)
     {
         SkipBlanks();

@@ -2,12 +2,12 @@ using System.Globalization;
 
 namespace Spof.Text;
 
-/// <summary>One leaf of a configuration file.</summary>
-/// <param name="Key">Key with ':' separators, arrays by index.</param>
-/// <param name="Value">Text of the leaf; null for a JSON null.</param>
-/// <param name="KeyAt">Where its name stands; where the value stands for an array item.</param>
-/// <param name="ValueAt">Where its value stands.</param>
-/// <param name="ValueLength">Characters of the value in the source, quotes included.</param>
+/// <summary>Represents one leaf value of a JSON configuration file.</summary>
+/// <param name="Key">The colon-separated key. Array items are identified by their index.</param>
+/// <param name="Value">The text of the value, or null for a JSON null.</param>
+/// <param name="KeyAt">The position of the property name, or of the value for an array item.</param>
+/// <param name="ValueAt">The position of the value.</param>
+/// <param name="ValueLength">The length of the value in the source text, including quotes.</param>
 internal sealed record JsonSetting(string Key, string? Value, TextPosition KeyAt, TextPosition ValueAt, int ValueLength);
 
 /// <summary>Flattens a JSON document into configuration keys, as .NET configuration does.</summary>

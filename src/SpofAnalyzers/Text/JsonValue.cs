@@ -11,38 +11,41 @@ internal enum JsonKind
     Null,
 }
 
-/// <param name="Offset">Characters from the start of the text.</param>
-/// <param name="Line">Line, counted from 1.</param>
-/// <param name="Column">Column, counted from 1.</param>
+/// <summary>Represents a position in a text.</summary>
+/// <param name="Offset">The zero-based character offset.</param>
+/// <param name="Line">The one-based line number.</param>
+/// <param name="Column">The one-based column number.</param>
 internal readonly record struct TextPosition(int Offset, int Line, int Column);
 
-/// <summary>A JSON value with the place where it stands.</summary>
-/// <param name="Kind">What it is.</param>
-/// <param name="At">First character of the value.</param>
+/// <summary>Represents a JSON value and its position in the source text.</summary>
+/// <param name="Kind">The JSON type of the value.</param>
+/// <param name="At">The position of the value's first character.</param>
 internal sealed record JsonValue(JsonKind Kind, TextPosition At)
 {
-    /// <summary>The decoded string, or the number as written, "true", "false", "null"; empty for objects and arrays.</summary>
+    /// <summary>The decoded string, or the source text of a number, Boolean or null. Empty for objects and arrays.</summary>
     public string Text { get; init; } = "";
 
-    /// <summary>Characters that the value takes in the source.</summary>
+    /// <summary>The length of the value in the source text.</summary>
     public int Length { get; init; }
 
     public IReadOnlyList<JsonMember> Members { get; init; } = [];
 
     public IReadOnlyList<JsonValue> Items { get; init; } = [];
 
-    /// <summary>The last member with that name (names compared exactly), or null.</summary>
+    /// <summary>Gets the value of the last property with the given case-sensitive name, or null if there is none.</summary>
     public JsonValue? this[string name] => Members.LastOrDefault(m => m.Name == name)?.Value;
 }
 
-/// <param name="Name">Decoded name.</param>
-/// <param name="At">First character of the name, which is its quote.</param>
-/// <param name="Value">What it names.</param>
+/// <summary>Represents a property of a JSON object.</summary>
+/// <param name="Name">The decoded property name.</param>
+/// <param name="At">The position of the name's opening quote.</param>
+/// <param name="Value">The property value.</param>
 internal sealed record JsonMember(string Name, TextPosition At, JsonValue Value);
 
-/// <param name="Reason">What is wrong, in one sentence.</param>
-/// <param name="At">Where.</param>
+/// <summary>Describes a syntax or validation error in a JSON document.</summary>
+/// <param name="Reason">A one-sentence description of the error.</param>
+/// <param name="At">The position of the error.</param>
 internal sealed record JsonError(string Reason, TextPosition At);
 
-/// <summary>Result of reading: a root, or an error.</summary>
+/// <summary>The result of parsing JSON. Exactly one of the root value and the error is set.</summary>
 internal readonly record struct JsonResult(JsonValue? Root, JsonError? Error);

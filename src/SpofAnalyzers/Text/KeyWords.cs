@@ -36,7 +36,10 @@ internal static class KeyWords
         return words;
     }
 
-    /// <summary>Letters and digits only, in lower case: <c>Data Source</c>, <c>DataSource</c> and <c>data_source</c> are one.</summary>
+    /// <summary>
+    /// Returns only the letters and digits of the name, in lowercase, so that <c>Data Source</c>, <c>DataSource</c> and
+    /// <c>data_source</c> compare equal.
+    /// </summary>
     public static string Compact(string name)
     {
         var buffer = new char[name.Length];

@@ -1,6 +1,6 @@
 namespace Spof.Text;
 
-/// <summary>Hosts of well-known third parties and of cloud services that have failover behind one name.</summary>
+/// <summary>Recognizes hosts of well-known third parties, and of cloud services that provide failover behind one name.</summary>
 internal static class KnownHosts
 {
     public const string Telemetry = "telemetry";
@@ -60,7 +60,7 @@ internal static class KnownHosts
         )
     );
 
-    /// <summary>Patterns with one free part in the middle or at the end: text before it, text after it.</summary>
+    /// <summary>Host patterns with one variable part, given as the text before it and the text after it.</summary>
     private static readonly (string Before, string After, string Category)[] SaasPatterns =
     [
         ("checkout-", ".adyen.com", Payments),
@@ -92,14 +92,14 @@ internal static class KnownHosts
         StringComparer.Ordinal
     );
 
-    /// <summary>True for an authority of identifiers: its URIs name a schema, a claim or a licence and are never called.</summary>
-    /// <param name="name">Host in lower case.</param>
+    /// <summary>Returns true for a host whose URIs only identify a schema, claim or license and are never called.</summary>
+    /// <param name="name">The host, in lowercase.</param>
     public static bool IsIdentifierAuthority(string name) =>
         IdentifierAuthorities.Contains(name) || name.StartsWith("xmlns.", StringComparison.Ordinal);
 
-    /// <summary>Category of a well-known third party, or null.</summary>
-    /// <param name="name">Host in lower case.</param>
-    /// <param name="path">Path of the URI when known.</param>
+    /// <summary>Returns the category of a well-known third-party service, or null if the host is not one.</summary>
+    /// <param name="name">The host, in lowercase.</param>
+    /// <param name="path">The URI path, or null if it is unknown.</param>
     public static string? SaasCategory(string name, string? path)
     {
         if (name == "www.google.com")
@@ -130,8 +130,8 @@ internal static class KnownHosts
         return null;
     }
 
-    /// <summary>True for an endpoint of a cloud service that stands for more than one machine.</summary>
-    /// <param name="name">Host in lower case.</param>
+    /// <summary>Returns true for the endpoint of a managed cloud service, which is backed by more than one machine.</summary>
+    /// <param name="name">The host, in lowercase.</param>
     public static bool IsManaged(string name)
     {
         for (var start = HostClassifier.NextLabel(name, 0); start >= 0; start = HostClassifier.NextLabel(name, start))
@@ -145,7 +145,9 @@ internal static class KnownHosts
         return false;
     }
 
-    /// <summary>Public name of one EC2 machine: <c>ec2-3-4-5-6.compute-1.amazonaws.com</c>.</summary>
+    /// <summary>
+    /// Returns true for the public name of an EC2 instance, such as <c>ec2-3-4-5-6.compute-1.amazonaws.com</c>.
+    /// </summary>
     private static bool IsVirtualMachine(string name) =>
         name.StartsWith("ec2-", StringComparison.Ordinal) && name.IndexOf(".compute", StringComparison.Ordinal) > 0;
 

@@ -63,7 +63,9 @@ internal static class MessageText
             : $"{string.Join(", ", all.Take(MaxListedNames))} and {all.Length - MaxListedNames} more";
     }
 
-    /// <summary>A period inside single quotes belongs to a name and does not end a sentence.</summary>
+    /// <summary>
+    /// Splits a message into sentences. A period inside single quotes is part of a name and does not end a sentence.
+    /// </summary>
     private static List<string> SplitIntoSentences(string message)
     {
         var sentences = new List<string>();

@@ -1,6 +1,6 @@
 namespace Spof.Text;
 
-/// <summary>Reads an Oracle data source: a connect descriptor, EZConnect (<c>//host:1521/service</c>) or a TNS alias.</summary>
+/// <summary>Parses an Oracle data source: a connect descriptor, EZConnect (<c>//host:1521/service</c>) or a TNS alias.</summary>
 internal static class OracleText
 {
     public static void Read(string source, List<ParsedEndpoint> endpoints, List<string> options)
@@ -50,7 +50,7 @@ internal static class OracleText
         }
     }
 
-    /// <summary>Index of <c>(name=</c> at or after that place.</summary>
+    /// <summary>Returns the index of the name in the next <c>(name=</c> at or after <paramref name="start"/>, or -1.</summary>
     private static int Next(string source, string name, int start)
     {
         for (
@@ -59,12 +59,9 @@ internal static class OracleText
             at = source.IndexOf(name, at + 1, StringComparison.OrdinalIgnoreCase)
         )
         {
-            var before =
-                at == 0 ? '\0'
-                : source.Substring(0, at).TrimEnd() is { Length: > 0 } head ? head[head.Length - 1]
-                : '\0';
+            var before = source.Substring(0, at).TrimEnd();
             var after = source.Substring(at + name.Length).TrimStart();
-            if (before == '(' && after.StartsWith("=", StringComparison.Ordinal))
+            if (before.EndsWith("(", StringComparison.Ordinal) && after.StartsWith("=", StringComparison.Ordinal))
             {
                 return at;
             }

@@ -1,6 +1,6 @@
 namespace Spof.Text;
 
-/// <summary>Which driver or client a connection string speaks to.</summary>
+/// <summary>The database or service that a connection string is for.</summary>
 internal enum ConnectionProvider
 {
     Unknown,
@@ -20,34 +20,34 @@ internal enum ConnectionProvider
     LiteDb,
 }
 
-/// <summary>The shape of a value that names endpoints.</summary>
+/// <summary>The syntax of a value that specifies endpoints.</summary>
 internal enum AddressForm
 {
-    /// <summary>No endpoint can be read from it.</summary>
+    /// <summary>The value contains no recognizable endpoint.</summary>
     None,
 
     /// <summary>One or more URIs.</summary>
     Uri,
 
-    /// <summary>Keywords with values, separated by semicolons.</summary>
+    /// <summary>Keyword-value pairs, separated by semicolons.</summary>
     ConnectionString,
 
-    /// <summary>Endpoints and options separated by commas, as StackExchange.Redis reads them.</summary>
+    /// <summary>Comma-separated endpoints and options, in StackExchange.Redis format.</summary>
     RedisConfiguration,
 
-    /// <summary><c>host:port</c>, or a list of them.</summary>
+    /// <summary>One or more <c>host:port</c> entries.</summary>
     HostAndPort,
 
-    /// <summary>A bare word that may be a host; only its key tells.</summary>
+    /// <summary>A name without a port. Only its configuration key shows whether it is a host.</summary>
     Word,
 }
 
-/// <summary>One host of a value, without user, password or key.</summary>
-/// <param name="Host">Lower case, without brackets or a trailing dot.</param>
-/// <param name="Port">When stated.</param>
-/// <param name="Scheme">URI scheme in lower case when stated.</param>
-/// <param name="Path">Path of a web URI when longer than "/"; segments that look like secrets are masked.</param>
-/// <param name="Database">When stated.</param>
+/// <summary>Represents one endpoint of a parsed value. Never contains a user name, password or key.</summary>
+/// <param name="Host">The host in lowercase, without brackets or a trailing dot.</param>
+/// <param name="Port">The port, or null if none is specified.</param>
+/// <param name="Scheme">The URI scheme in lowercase, or null if none is specified.</param>
+/// <param name="Path">The URI path with possible secrets masked, or null if it is empty or "/".</param>
+/// <param name="Database">The database name, or null if none is specified.</param>
 internal sealed record ParsedEndpoint(
     string Host,
     int? Port = null,
@@ -56,7 +56,7 @@ internal sealed record ParsedEndpoint(
     string? Database = null
 );
 
-/// <summary>What a value says about endpoints.</summary>
+/// <summary>Holds the endpoints and options that were parsed from a URI, connection string or host list.</summary>
 internal sealed record ParsedAddress
 {
     public static ParsedAddress Nothing { get; } = new();
@@ -68,12 +68,12 @@ internal sealed record ParsedAddress
     public IReadOnlyList<ParsedEndpoint> Endpoints { get; init; } = [];
 
     /// <summary>
-    /// What decides about failover, in a form of our own whatever the spelling: <c>failoverPartner</c>, <c>multiSubnetFailover</c>,
-    /// <c>applicationIntent=readOnly</c>, <c>targetSessionAttributes=primary</c>, <c>loadBalance=failover</c>, <c>abortConnect=false</c>,
-    /// <c>serviceName=mymaster</c>, <c>replicaSet=rs0</c>, <c>directConnection</c>, <c>srv</c>.
+    /// The options that affect failover, in normalized spelling. Examples: <c>failoverPartner</c>, <c>multiSubnetFailover</c>,
+    /// <c>applicationIntent=readOnly</c>, <c>targetSessionAttributes=primary</c>, <c>loadBalance=failover</c>,
+    /// <c>abortConnect=false</c>, <c>serviceName=mymaster</c>, <c>replicaSet=rs0</c>, <c>directConnection</c>, <c>srv</c>.
     /// </summary>
     public IReadOnlyList<string> Options { get; init; } = [];
 
-    /// <summary>Seconds that one command may take, where the value states them; 0 when it may take any time.</summary>
+    /// <summary>The command timeout in seconds. Null if it is not specified, and 0 if there is no limit.</summary>
     public double? CommandSeconds { get; init; }
 }

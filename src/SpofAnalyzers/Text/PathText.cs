@@ -2,12 +2,12 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Text;
 
-/// <summary>Takes secrets out of the path of a URL or a route: tokens in segments, and the query with all that follows.</summary>
+/// <summary>Redacts the path of a URL or route by masking tokens in its segments and removing the query.</summary>
 internal static class PathText
 {
     private const int LongRun = 20;
 
-    /// <summary>Its addresses begin with the token of a bot.</summary>
+    /// <summary>The host of the Telegram Bot API, whose paths begin with the bot's token.</summary>
     private const string BotHost = "api.telegram.org";
 
     private static readonly Regex NumberedName = new(
@@ -17,7 +17,7 @@ internal static class PathText
 
     private static readonly char[] Separators = ['/', '?'];
 
-    /// <summary>Services whose addresses are secrets themselves, with the part of the path that every address of theirs begins with.</summary>
+    /// <summary>Webhook services whose URLs are secrets, each with the fixed path prefix that is safe to show.</summary>
     private static readonly (string Host, string Start)[] SecretAddresses =
     [
         ("hooks.slack.com", "/services"),
@@ -31,7 +31,7 @@ internal static class PathText
         ("maker.ifttt.com", "/trigger"),
     ];
 
-    /// <summary>Segments behind which the key of a caller stands.</summary>
+    /// <summary>Path segments that are typically followed by a secret key.</summary>
     private static readonly HashSet<string> BeforeKeys = new(StringComparer.OrdinalIgnoreCase)
     {
         "hook",
@@ -50,7 +50,7 @@ internal static class PathText
         "signature",
     };
 
-    /// <summary>First labels of hosts that take webhooks.</summary>
+    /// <summary>The first labels of host names that indicate a webhook receiver.</summary>
     private static readonly HashSet<string> HookLabels = new(StringComparer.OrdinalIgnoreCase)
     {
         "hook",
@@ -59,9 +59,9 @@ internal static class PathText
         "webhooks",
     };
 
-    /// <param name="path">Path, from its first slash.</param>
-    /// <param name="host">Host in lower case when known.</param>
-    /// <returns>The path with <c>***</c> in the place of each secret; without its query.</returns>
+    /// <summary>Returns the path without its query and with each possible secret replaced by <c>***</c>.</summary>
+    /// <param name="path">The path, starting at its first slash.</param>
+    /// <param name="host">The host in lowercase, or null if it is unknown.</param>
     public static string PathOfUrl(string path, string? host = null)
     {
         if (path.IndexOfAny(Separators) < 0)
@@ -79,11 +79,11 @@ internal static class PathText
             }
         }
 
-        // Of a webhook the path is the key: only its first part says where it leads.
+        // A webhook's path is its secret, so only the first segment is shown.
         var isHook = host is not null && IsHook(host);
 
-        // Any word of a text may come here; only what is a path for sure is made of names.
-        // A location of nginx begins with how it is compared ("~ ^/api").
+        // Callers pass arbitrary words too, so segments must look like names only if the text is certainly a path.
+        // An nginx location starts with its match modifier, as in "~ ^/api".
         var isPath = host is not null || (path.Length > 0 && path[0] is '/' or '~' or '^' or '=');
         var segments = path.Substring(0, end).Split('/');
         var allowsNumbers = host is null || !HoldsSecretAddresses(host);
@@ -113,28 +113,34 @@ internal static class PathText
         return followsKeyWord && !IsNamed(shown, mayBeKey: false) ? Redaction.Mask : shown;
     }
 
-    /// <summary>Returns true for a segment such as <c>webhook</c> or <c>token</c>, after which a path often contains a key.</summary>
+    /// <summary>
+    /// Returns true for a segment such as <c>webhook</c> or <c>token</c>, after which a path often contains a key.
+    /// </summary>
     public static bool PrecedesKey(string segment) => BeforeKeys.Contains(segment);
 
-    /// <summary>True for a host all or some of whose addresses are secrets themselves.</summary>
+    /// <summary>Returns true for a host that has URLs which are themselves secrets.</summary>
     public static bool HoldsSecretAddresses(string host) =>
         IsHook(host) || Array.Exists(SecretAddresses, a => IsOf(host, a.Host)) || IsOf(host, BotHost);
 
     private static bool IsHook(string host) => host.IndexOf('.') > 0 && HookLabels.Contains(host.Split('.')[0]);
 
-    /// <summary>True for a segment that is, or carries, a token: <c>bot123456:AAF…</c>, a GUID, a hash, a generated key.</summary>
+    /// <summary>
+    /// Returns true if the segment contains a token, such as <c>bot123456:AAF…</c>, a GUID, a hash or a generated key.
+    /// </summary>
     public static bool IsSecretSegment(string segment)
     {
         var text = segment.IndexOf('%') < 0 ? segment : Uri.UnescapeDataString(segment);
         return Redaction.LooksSecret(text) || IsBotToken(text) || HasLongMixedRun(text);
     }
 
-    /// <summary>True for a word that people give things: letters, and no more digits than a version or a number of one of several has.</summary>
+    /// <summary>
+    /// Returns true for a human-chosen name: letters, with no more digits than a version or instance number has.
+    /// </summary>
     public static bool IsName(string word) => word.Length <= 64 && !Redaction.LooksSecret(word) && IsNamed(word, mayBeKey: false);
 
     /// <summary>
-    /// True for a segment of a path, or of a pattern of paths, that is made of names. Rather too little than too much: what mixes letters and
-    /// digits like a password is none, nor what holds signs that a name never has.
+    /// Returns true if a segment of a path or path pattern consists of readable names. The check is conservative: it rejects
+    /// password-like mixes of letters and digits, and characters that do not occur in names.
     /// </summary>
     private static bool IsNamed(string segment, bool mayBeKey)
     {
@@ -186,8 +192,8 @@ internal static class PathText
 
     /// <summary>
     /// Returns true for words with one number, such as <c>invoice106</c> or <c>test500NoException</c>. A generated key has
-    /// digits in several places. A word with a year or with digits such as 123 or 111, or a word such as "secret", is the typical form of
-    /// a password.
+    /// digits in several places. Returns false for typical passwords: a word with a year or with digits such as 123 or 111, or a
+    /// word such as "secret".
     /// </summary>
     public static bool IsNumberedName(string segment)
     {
@@ -197,14 +203,18 @@ internal static class PathText
             && !CodeSecrets.TakesCredentials(match.Groups["word"].Value);
     }
 
-    /// <summary>Returns true for a long word with far more capitals than PascalCase has: a generated key that happens to lack digits.</summary>
+    /// <summary>
+    /// Returns true for a long word with far more capitals than PascalCase has, which suggests a generated key.
+    /// </summary>
     private static bool HasRandomCasing(string segment) =>
         segment.Length >= LongRun
         && segment.All(char.IsLetterOrDigit)
         && segment.Any(char.IsLower)
         && segment.Count(char.IsUpper) * 3 > segment.Length;
 
-    /// <summary>The signs of a named or looking group in a pattern: <c>(?&lt;id&gt;</c>, <c>(?!</c>, <c>(?=</c>.</summary>
+    /// <summary>
+    /// Returns true if the character is part of a regex group opener: <c>(?&lt;id&gt;</c>, <c>(?!</c> or <c>(?=</c>.
+    /// </summary>
     private static bool IsGroup(string text, int at) =>
         at > 1
         && text[at] is '<' or '!' or '='
@@ -212,8 +222,8 @@ internal static class PathText
         && text.LastIndexOf("(?", at, StringComparison.Ordinal) >= at - 2;
 
     /// <summary>
-    /// Index of the question mark before a query, or -1. A path may also be a pattern (<c>^/api/?$</c>, <c>(?&lt;id&gt;…)</c>); there only a
-    /// question mark with a name and an equals sign begins a query.
+    /// Returns the index of the question mark that starts the query, or -1. In a regex path such as <c>^/api/?$</c> or
+    /// <c>(?&lt;id&gt;…)</c>, a question mark starts a query only if a name and an equals sign follow it.
     /// </summary>
     public static int QueryStart(string text, int start = 0)
     {
@@ -228,7 +238,7 @@ internal static class PathText
         return -1;
     }
 
-    /// <summary>True when a name and an equals sign follow the question mark.</summary>
+    /// <summary>Returns true if a name and an equals sign follow the question mark at the given index.</summary>
     public static bool IsQuery(string text, int mark)
     {
         var end = mark + 1;

@@ -2,7 +2,10 @@ using System.Reflection;
 
 namespace Spof.Text;
 
-/// <summary>Where the repository is public: <c>RepositoryUrl</c> of <c>Directory.Build.props</c>, which the SDK writes into every assembly.</summary>
+/// <summary>
+/// Provides URLs in this project's public repository. They are based on <c>RepositoryUrl</c> in <c>Directory.Build.props</c>,
+/// which the SDK writes into every assembly.
+/// </summary>
 internal static class PublicAddress
 {
     public static string Repository { get; } =
@@ -11,6 +14,6 @@ internal static class PublicAddress
             .First(a => a.Key == "RepositoryUrl")
             .Value!;
 
-    /// <summary>The page of a rule, as the forge shows it.</summary>
+    /// <summary>Returns the URL of a rule's documentation page.</summary>
     public static string OfRule(string ruleId) => Repository + "/blob/HEAD/docs/rules/" + ruleId + ".md";
 }

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Spof.Text;
 
-/// <summary>Rewrites a line of code, configuration or a manifest so that it can be shown.</summary>
+/// <summary>Masks the secrets in a line of code, configuration or a manifest so that it is safe to show.</summary>
 internal static class RedactedText
 {
     private static readonly char[] SignsOfAddresses = ['/', ':', '@', '%'];
@@ -53,7 +53,9 @@ internal static class RedactedText
         return result.ToString();
     }
 
-    /// <summary>Copies one word without user information and without secrets by shape; returns the index behind it.</summary>
+    /// <summary>
+    /// Appends one word with its user information and secret-like parts masked. Returns the index after the word.
+    /// </summary>
     private static int Word(string text, int at, StringBuilder result)
     {
         var scheme = UriText.SchemeLength(text, at);
@@ -105,7 +107,9 @@ internal static class RedactedText
         return at;
     }
 
-    /// <summary>End of a query: where the blank or quote stands that ends its text; it may hold code in braces.</summary>
+    /// <summary>
+    /// Returns the index of the whitespace or quote that ends a query. The query may contain interpolated code.
+    /// </summary>
     private static int QueryEnd(string text, int at)
     {
         while (at < text.Length && !char.IsWhiteSpace(text[at]) && text[at] is not ('"' or '\'' or '`'))
@@ -116,7 +120,7 @@ internal static class RedactedText
         return at;
     }
 
-    /// <summary>Copies a URI, or a list of URIs without blanks, whose scheme ends at <paramref name="start"/>.</summary>
+    /// <summary>Appends a redacted URI, or list of URIs without spaces, whose scheme ends at <paramref name="start"/>.</summary>
     private static void Address(string text, int schemeStart, int start, int end, StringBuilder result)
     {
         var isWeb = string.Compare(text, schemeStart, "http", 0, 4, StringComparison.OrdinalIgnoreCase) == 0;
@@ -136,12 +140,9 @@ internal static class RedactedText
         var query = text.IndexOfAny(['?', '#'], hostEnd, pathEnd - hostEnd);
         var name = text.Substring(host, hostEnd - host);
         var colon = name.IndexOf(':');
-        result.Append(
-            PathText.PathOfUrl(
-                text.Substring(hostEnd, (query < 0 ? pathEnd : query) - hostEnd),
-                (colon < 0 ? name : name.Substring(0, colon)).ToLowerInvariant()
-            )
-        );
+        var path = text.Substring(hostEnd, (query < 0 ? pathEnd : query) - hostEnd);
+        var hostWithoutPort = colon < 0 ? name : name.Substring(0, colon);
+        result.Append(PathText.PathOfUrl(path, hostWithoutPort.ToLowerInvariant()));
         if (query >= 0 && query + 1 < pathEnd)
         {
             result.Append(text[query]).Append(Redaction.Mask);
@@ -154,8 +155,8 @@ internal static class RedactedText
     }
 
     /// <summary>
-    /// Index of the sign behind <c>user:password</c>, or behind <c>user/password</c> as the value of an Oracle connection string has it;
-    /// 0 when there is none.
+    /// Returns the index of the <c>@</c> after <c>user:password</c>, or after <c>user/password</c> in the value of an Oracle
+    /// connection string. Returns 0 if there is no user information.
     /// </summary>
     private static int UserInfoEnd(string word, bool isValue)
     {

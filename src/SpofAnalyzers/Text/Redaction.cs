@@ -1,11 +1,11 @@
 namespace Spof.Text;
 
-/// <summary>Recognises secrets by key and by shape, and takes them out of text that is shown.</summary>
+/// <summary>Recognizes secrets by their key names and value patterns, and masks them in text that is shown.</summary>
 internal static class Redaction
 {
     public const string Mask = "***";
 
-    /// <summary>No shorter word is taken for a key or token by its shape.</summary>
+    /// <summary>The minimum length of a word that is recognized as a key or token by its pattern.</summary>
     public const int ShortestKey = 10;
 
     private static readonly HashSet<string> SecretWords = new(StringComparer.Ordinal)
@@ -45,7 +45,9 @@ internal static class Redaction
         "rootpw",
     };
 
-    /// <summary>Last words that make a key harmless although it speaks of a secret: <c>TokenLifetime</c>, <c>SecretName</c>.</summary>
+    /// <summary>
+    /// Final words that mark a key as metadata about a secret, as in <c>TokenLifetime</c> or <c>SecretName</c>.
+    /// </summary>
     private static readonly HashSet<string> HarmlessEndings = new(StringComparer.Ordinal)
     {
         "url",
@@ -107,7 +109,7 @@ internal static class Redaction
         "app",
     };
 
-    /// <summary>Sections that hold nothing but secrets.</summary>
+    /// <summary>The names of configuration sections that contain only secrets.</summary>
     private static readonly HashSet<string> SecretGroups = new(StringComparer.Ordinal)
     {
         "passwords",
@@ -146,7 +148,7 @@ internal static class Redaction
         "-----BEGIN",
     ];
 
-    /// <summary>True when the key says that its value is a secret.</summary>
+    /// <summary>Returns true if the key name indicates that its value is a secret.</summary>
     public static bool IsSecretKey(string key)
     {
         var segments = key.Replace("__", ":").Split(':');
@@ -163,7 +165,7 @@ internal static class Redaction
         return false;
     }
 
-    /// <summary>True when the key says that its value names an account.</summary>
+    /// <summary>Returns true if the key name indicates that its value is a user name.</summary>
     public static bool IsUserKey(string key)
     {
         var words = KeyWords.SplitIntoWords(ConfigurationKey.Leaf(ConfigurationKey.Normalize(key)));
@@ -174,7 +176,7 @@ internal static class Redaction
             );
     }
 
-    /// <summary>True when the value has the shape of a password, token or key, or carries one.</summary>
+    /// <summary>Returns true if the value looks like a password, token or key, or contains one.</summary>
     public static bool LooksSecret(string value)
     {
         foreach (var start in SecretStarts)
@@ -193,17 +195,20 @@ internal static class Redaction
         return HasUserInfo(value) || IsRandom(value) || SecretPairs.Any(value);
     }
 
-    /// <summary>The path of a URL or route with every secret replaced by <c>***</c> and without its query.</summary>
+    /// <summary>Returns the path of a URL or route without its query and with every secret replaced by <c>***</c>.</summary>
     public static string Path(string path) => PathText.PathOfUrl(path);
 
-    /// <summary>The text with every secret replaced by <c>***</c>.</summary>
+    /// <summary>Returns the text with every secret replaced by <c>***</c>.</summary>
     public static string Text(string text) => RedactedText.Redact(text);
 
-    /// <summary>A line of code with every secret replaced by <c>***</c>, those too that a variable carries into a connection string of the same line.</summary>
+    /// <summary>
+    /// Returns a line of code with every secret replaced by <c>***</c>, including literals that reach a connection string on the
+    /// same line through a variable.
+    /// </summary>
     public static string CodeLine(string line) => Text(CodeSecrets.WithoutBareLiterals(line));
 
     /// <summary>
-    /// True for a single long word that mixes letters and digits as only a machine does: GUIDs, hashes, Base64, generated keys.
+    /// Returns true for a long word that looks machine-generated, such as a GUID, a hash, Base64 data or a generated key.
     /// </summary>
     public static bool IsRandom(string word)
     {
@@ -217,26 +222,28 @@ internal static class Redaction
             upper = 0,
             other = 0,
             switches = 0;
-        var previous = 0;
+        var previous = CharacterClass.Invalid;
         foreach (var c in word)
         {
-            var kind =
-                c is >= '0' and <= '9' ? 1
-                : c is >= 'a' and <= 'z' ? 2
-                : c is >= 'A' and <= 'Z' ? 3
-                : c is '+' or '/' or '=' or '_' or '-' or '~' ? 4
-                : 0;
-            switch (kind)
+            var current = c switch
             {
-                case 0:
+                >= '0' and <= '9' => CharacterClass.Digit,
+                >= 'a' and <= 'z' => CharacterClass.Lowercase,
+                >= 'A' and <= 'Z' => CharacterClass.Uppercase,
+                '+' or '/' or '=' or '_' or '-' or '~' => CharacterClass.Symbol,
+                _ => CharacterClass.Invalid,
+            };
+            switch (current)
+            {
+                case CharacterClass.Invalid:
                     return false;
-                case 1:
+                case CharacterClass.Digit:
                     digits++;
                     break;
-                case 2:
+                case CharacterClass.Lowercase:
                     lower++;
                     break;
-                case 3:
+                case CharacterClass.Uppercase:
                     upper++;
                     break;
                 default:
@@ -244,9 +251,14 @@ internal static class Redaction
                     break;
             }
 
-            // A capital followed by small letters is an ordinary word.
-            switches += kind != previous && !(previous == 3 && kind == 2) && kind != 4 && previous != 4 ? 1 : 0;
-            previous = kind;
+            // An uppercase letter followed by a lowercase one starts an ordinary word, so it does not count as a change.
+            var startsWord = previous == CharacterClass.Uppercase && current == CharacterClass.Lowercase;
+            if (current != previous && !startsWord && current != CharacterClass.Symbol && previous != CharacterClass.Symbol)
+            {
+                switches++;
+            }
+
+            previous = current;
         }
 
         var letters = lower + upper;
@@ -258,7 +270,7 @@ internal static class Redaction
         return letters > 0 && (other <= 8) && digits >= 3 && switches >= 5 && switches * 6 >= word.Length;
     }
 
-    /// <summary>True for <c>user:password@host</c>, with or without a scheme.</summary>
+    /// <summary>Returns true for <c>user:password@host</c>, with or without a scheme.</summary>
     private static bool HasUserInfo(string value)
     {
         var at = value.IndexOf('@');
@@ -299,7 +311,16 @@ internal static class Redaction
             return true;
         }
 
-        // "Jwt:Key", "AccountKey", "SharedAccessKey"; but not "RoutingKey" or "PartitionKey".
+        // Matches "Jwt:Key", "AccountKey" and "SharedAccessKey", but not "RoutingKey" or "PartitionKey".
         return last is "key" or "keys" && (words.Count == 1 || KeyKinds.Contains(words[words.Count - 2]));
+    }
+
+    private enum CharacterClass
+    {
+        Invalid,
+        Digit,
+        Lowercase,
+        Uppercase,
+        Symbol,
     }
 }

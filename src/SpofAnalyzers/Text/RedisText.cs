@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Spof.Text;
 
-/// <summary>Reads StackExchange.Redis configuration: endpoints and options, separated by commas.</summary>
+/// <summary>Parses StackExchange.Redis configuration strings, which are comma-separated endpoints and options.</summary>
 internal static class RedisText
 {
     private const int DefaultPort = 6379;
@@ -43,7 +43,7 @@ internal static class RedisText
         "writebuffer",
     };
 
-    /// <summary>True when the text has an endpoint first and a Redis option later.</summary>
+    /// <summary>Returns true if the text starts with an endpoint and contains a Redis option.</summary>
     public static bool Looks(string text)
     {
         var comma = text.IndexOf(',');
@@ -103,7 +103,9 @@ internal static class RedisText
             };
     }
 
-    /// <summary>Returns the end of the value of an option. A password with a comma, which is not valid, runs to the next known option.</summary>
+    /// <summary>
+    /// Returns the end of an option's value. A password with a comma, though invalid, extends to the next known option.
+    /// </summary>
     /// <param name="text">A line that contains the configuration.</param>
     /// <param name="comma">The index of the first comma after the start of the value.</param>
     public static int FindValueEnd(string text, int comma)
@@ -128,7 +130,10 @@ internal static class RedisText
         return end;
     }
 
-    /// <summary>Tells another endpoint after the password from the rest of a password: it has a similar port or the same domain.</summary>
+    /// <summary>
+    /// Returns true if two endpoints have similar ports or the same domain. This distinguishes an endpoint listed after the
+    /// password from the rest of a password that contains a comma.
+    /// </summary>
     private static bool IsSibling((string Host, int? Port) known, (string Host, int? Port) other)
     {
         var dot = known.Host.IndexOf('.');

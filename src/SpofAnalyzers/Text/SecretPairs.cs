@@ -1,9 +1,9 @@
 namespace Spof.Text;
 
-/// <summary>Finds keys that speak of a secret or an account, with the place of their values, in code, configuration and command lines.</summary>
+/// <summary>Finds key-value pairs that hold a secret or a user name in code, configuration and command lines.</summary>
 internal static class SecretPairs
 {
-    /// <summary>True when the text has a key that speaks of a secret, with a value.</summary>
+    /// <summary>Returns true if the text contains a key that names a secret and has a value.</summary>
     public static bool Any(string text)
     {
         if (text.IndexOf('=') < 0 && text.IndexOf(':') < 0)
@@ -22,11 +22,11 @@ internal static class SecretPairs
         return false;
     }
 
-    /// <summary>The value of a pair whose key starts here, or null.</summary>
-    /// <param name="text">The whole text.</param>
-    /// <param name="at">Where the key may start.</param>
-    /// <param name="isConnectionString">True when values run to the next semicolon.</param>
-    /// <param name="withUsers">True when names of accounts count.</param>
+    /// <summary>Returns the range of the value if a sensitive key starts at the given index. Otherwise, returns null.</summary>
+    /// <param name="text">The text to scan.</param>
+    /// <param name="at">The index at which the key may start.</param>
+    /// <param name="isConnectionString">True if values extend to the next semicolon.</param>
+    /// <param name="withUsers">True to match user names as well as secrets.</param>
     public static (int Start, int End)? At(string text, int at, bool isConnectionString, bool withUsers = true)
     {
         if (!IsKeyStart(text, at))
@@ -37,7 +37,7 @@ internal static class SecretPairs
         var keyEnd = KeyEnd(text, at);
         var separator = SkipToSeparator(text, keyEnd);
 
-        // "User ID = x": the key of a connection string may be two words.
+        // A connection string key may have two words, as in "User ID = x".
         if (
             withUsers
             && separator == keyEnd + 1
@@ -95,7 +95,7 @@ internal static class SecretPairs
             end = RedisText.FindValueEnd(text, end);
         }
 
-        // In code the right side of "var user = await Find(id);" is no name of an account.
+        // In code such as "var user = await Find(id);", the right-hand side is not a user name.
         return isSecret || text[start] is '"' or '\'' || text.IndexOf('(', start, end - start) < 0 ? (start, end) : null;
     }
 
@@ -127,19 +127,22 @@ internal static class SecretPairs
         }
 
         var end = start;
-        while (
-            end < text.Length
-            && !(
-                isConnectionString ? text[end] is ';' or '"' or '\n'
-                : isFlag ? text[end] is ' ' or '\n'
-                : text[end] is ',' or '&' or '\n' or '"' or '}' or ']'
-            )
-        )
+        while (end < text.Length && !IsValueTerminator(text[end], isConnectionString, isFlag))
         {
             end++;
         }
 
         return end;
+    }
+
+    private static bool IsValueTerminator(char c, bool isConnectionString, bool isCommandLineFlag)
+    {
+        if (isConnectionString)
+        {
+            return c is ';' or '"' or '\n';
+        }
+
+        return isCommandLineFlag ? c is ' ' or '\n' : c is ',' or '&' or '\n' or '"' or '}' or ']';
     }
 
     private static bool IsKeyStart(string text, int at) =>

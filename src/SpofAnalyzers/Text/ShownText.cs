@@ -2,10 +2,12 @@ using System.Text;
 
 namespace Spof.Text;
 
-/// <summary>A text of code as it may be shown: hosts and names stay, all else is masked.</summary>
+/// <summary>Redacts string literals for display by keeping hosts and names and masking everything else.</summary>
 internal static class ShownText
 {
-    /// <summary>Keywords of connection strings that say where something is and how it is reached.</summary>
+    /// <summary>
+    /// Connection string keywords that describe the server's location and protocol, and whose values are safe to show.
+    /// </summary>
     private static readonly HashSet<string> Places = new(StringComparer.Ordinal)
     {
         "host",
@@ -32,8 +34,9 @@ internal static class ShownText
         "sslmode",
     };
 
-    /// <param name="text">Content of a string literal.</param>
-    /// <param name="isName">True where its place says that it is a name.</param>
+    /// <summary>Returns the literal with everything masked except hosts and names.</summary>
+    /// <param name="text">The value of a string literal.</param>
+    /// <param name="isName">True if the literal's context shows that it is a name.</param>
     public static string TextToShow(string text, bool isName)
     {
         if (text.Length == 0)
@@ -53,24 +56,37 @@ internal static class ShownText
             AddressForm.RedisConfiguration => Pairs(text, ','),
             AddressForm.HostAndPort when text.Split(',').All(IsPlace) => text,
             AddressForm.Word when TopLevelDomains.End(text) && PathText.IsName(text) => text,
-            _ when !isName => Redaction.Mask,
-            _ when text.IndexOf('/') >= 0 => text[0] == '/'
-                ? PathText.PathOfUrl(text)
-                : PathText.PathOfUrl("/" + text).Substring(1),
-            _ => PathText.IsName(text) ? text : Redaction.Mask,
+            _ => isName ? RedactNameOrPath(text) : Redaction.Mask,
         };
     }
 
-    /// <summary>The beginning of a text that goes on with a value: what stands before an <c>@</c> that is still to come is no host.</summary>
+    private static string RedactNameOrPath(string text)
+    {
+        if (text.IndexOf('/') < 0)
+        {
+            return PathText.IsName(text) ? text : Redaction.Mask;
+        }
+
+        return text[0] == '/' ? PathText.PathOfUrl(text) : PathText.PathOfUrl("/" + text).Substring(1);
+    }
+
+    /// <summary>
+    /// Redacts the leading text of an interpolated or concatenated string. An incomplete URI authority is masked if it may be
+    /// user information whose <c>@</c> comes later.
+    /// </summary>
     public static string Beginning(string text, bool isWhole, bool isName)
     {
         var scheme = UriText.SchemeLength(text, 0);
         if (isWhole || scheme == 0)
         {
-            // "Host=db;Password={pw}" ends within a pair.
-            return text.IndexOf('=') > 0
-                ? Pairs(text, text.IndexOf(';') >= 0 || text.IndexOf(',') < 0 ? ';' : ',')
-                : TextToShow(text, isName);
+            if (text.IndexOf('=') <= 0)
+            {
+                return TextToShow(text, isName);
+            }
+
+            // The text may end in the middle of a pair, as in "Host=db;Password={pw}".
+            var separator = text.IndexOf(';') >= 0 || text.IndexOf(',') < 0 ? ';' : ',';
+            return Pairs(text, separator);
         }
 
         return
@@ -81,7 +97,7 @@ internal static class ShownText
             : text.Substring(0, scheme) + Redaction.Mask;
     }
 
-    /// <summary>An expression of a project file: names, functions and versions stay, words that mix letters and digits like a password do not.</summary>
+    /// <summary>Redacts an MSBuild expression. Keeps names, functions and versions, and masks password-like words.</summary>
     public static string Expression(string text)
     {
         var shown = new StringBuilder(text.Length);
@@ -155,7 +171,7 @@ internal static class ShownText
         value.ToLowerInvariant() is "true" or "false" or "yes" or "no" or "on" or "off"
         || (value.Length <= 3 && value.All(char.IsDigit));
 
-    /// <summary>True for a host, with or without scheme and port, a name of a database, or a list of them.</summary>
+    /// <summary>Returns true for a host with an optional scheme and port, a database name, or a list of these.</summary>
     private static bool IsPlace(string value) =>
         UriText.SchemeLength(value, 0) > 0
         || (

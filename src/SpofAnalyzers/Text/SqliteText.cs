@@ -1,9 +1,11 @@
 namespace Spof.Text;
 
-/// <summary>What a connection string of SQLite opens.</summary>
+/// <summary>Determines which database a SQLite connection string opens.</summary>
 internal static class SqliteText
 {
-    /// <summary>True for <c>:memory:</c> and <c>Mode=Memory</c>; a data source without a name is a temporary file and counts as memory.</summary>
+    /// <summary>
+    /// Returns true for <c>:memory:</c>, <c>Mode=Memory</c>, and an empty data source, which opens a temporary file.
+    /// </summary>
     public static bool IsMemory(string text)
     {
         var keywords = ConnectionKeywords.Read(text);
@@ -15,7 +17,7 @@ internal static class SqliteText
             || (source is not null && source.IndexOf("mode=memory", StringComparison.OrdinalIgnoreCase) >= 0);
     }
 
-    /// <summary>Path of the file; null when there is none in the text.</summary>
+    /// <summary>Returns the path of the database file, or null if the connection string does not specify one.</summary>
     public static string? File(string text) => IsMemory(text) ? null : Source(ConnectionKeywords.Read(text));
 
     private static string? Source(ConnectionKeywords? keywords) => keywords?.First("datasource", "filename");

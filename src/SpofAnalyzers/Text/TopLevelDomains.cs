@@ -1,8 +1,8 @@
 namespace Spof.Text;
 
 /// <summary>
-/// The top-level domains of the public DNS. Source: the ICANN part of the Public Suffix List as of March 2025; internationalized ones are
-/// told by their <c>xn--</c>. A domain that is newer than the list counts as private, which keeps a rule silent.
+/// Lists the public top-level domains, from the ICANN section of the Public Suffix List as of March 2025. Internationalized
+/// domains are recognized by their <c>xn--</c> prefix. A newer domain is treated as private, which suppresses findings.
 /// </summary>
 internal static class TopLevelDomains
 {
@@ -74,8 +74,8 @@ internal static class TopLevelDomains
         StringComparer.Ordinal
     );
 
-    /// <summary>True when the last label of the name is one.</summary>
-    /// <param name="name">A name with dots, in lower case.</param>
+    /// <summary>Returns true if the last label of the name is a public top-level domain.</summary>
+    /// <param name="name">A dotted host name, in lowercase.</param>
     public static bool End(string name)
     {
         var last = name.Substring(name.LastIndexOf('.') + 1);

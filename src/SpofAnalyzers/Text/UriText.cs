@@ -1,9 +1,9 @@
 namespace Spof.Text;
 
-/// <summary>Reads URIs of any scheme, with host lists and lists of URIs, and skips user information.</summary>
+/// <summary>Parses URIs of any scheme, including multi-host URIs and lists of URIs. User information is skipped.</summary>
 internal static class UriText
 {
-    /// <summary>Schemes whose authority is no host.</summary>
+    /// <summary>Schemes whose authority is not a host.</summary>
     private static readonly HashSet<string> NoHost = new(StringComparer.Ordinal)
     {
         "file",
@@ -38,7 +38,9 @@ internal static class UriText
         "mysqlx",
     };
 
-    /// <summary>The machine that shares the folder of a path, <c>\\files\reports</c>; null for any other text, and for a pipe or device of this machine.</summary>
+    /// <summary>
+    /// Returns the host of a UNC path such as <c>\\files\reports</c>. Returns null for other text and local pipes or devices.
+    /// </summary>
     public static string? ShareHost(string text)
     {
         var end = text.StartsWith(@"\\", StringComparison.Ordinal) ? text.IndexOf('\\', 2) : -1;
@@ -47,7 +49,7 @@ internal static class UriText
             : null;
     }
 
-    /// <summary>Length of the <c>scheme://</c> at that place, or 0.</summary>
+    /// <summary>Returns the length of the <c>scheme://</c> prefix at <paramref name="start"/>, or 0 if there is none.</summary>
     public static int SchemeLength(string text, int start)
     {
         var i = start;
@@ -60,7 +62,7 @@ internal static class UriText
         return isScheme ? i + 3 - start : 0;
     }
 
-    /// <summary>Reads the value as one or more URIs; null when it does not start with a scheme.</summary>
+    /// <summary>Parses the value as one or more URIs. Returns null if it does not start with a scheme.</summary>
     public static ParsedAddress? Parse(string value)
     {
         var isJava = value.StartsWith("jdbc:", StringComparison.OrdinalIgnoreCase);
@@ -93,8 +95,8 @@ internal static class UriText
     }
 
     /// <summary>
-    /// Index behind the user information that starts at <paramref name="start"/>; <paramref name="start"/> itself when there is none.
-    /// A password may contain characters that a URI should have escaped.
+    /// Returns the index after the user information at <paramref name="start"/>, or <paramref name="start"/> if there is none.
+    /// Allows for passwords that contain unescaped reserved characters.
     /// </summary>
     public static int SkipUserInfo(string text, int start, int end, bool isWeb)
     {
@@ -158,7 +160,7 @@ internal static class UriText
             return ConnectionProvider.Unknown;
         }
 
-        // The JDBC form of SQL Server goes on with keywords after a semicolon.
+        // A JDBC URL for SQL Server continues with keywords after a semicolon.
         var end = scheme == "sqlserver" && text.IndexOf(';') is var semicolon and >= 0 ? semicolon : text.Length;
         var isWeb = scheme.StartsWith("http", StringComparison.Ordinal) || scheme is "ws" or "wss" or "grpc" or "dns";
         var start = SkipUserInfo(text, schemeLength, end, isWeb);
@@ -176,11 +178,11 @@ internal static class UriText
         var authorityEnd = HostText.IndexOf(text, start, end, '/', '?', '#');
         authorityEnd = authorityEnd < 0 ? end : authorityEnd;
         var query = text.IndexOf('?', authorityEnd, end - authorityEnd);
-        var fragment = text.IndexOf('#', authorityEnd, end - authorityEnd);
-        var pathEnd =
-            query >= 0 ? query
-            : fragment >= 0 ? fragment
-            : end;
+        var pathEnd = query >= 0 ? query : text.IndexOf('#', authorityEnd, end - authorityEnd);
+        if (pathEnd < 0)
+        {
+            pathEnd = end;
+        }
         var path = text.Substring(authorityEnd, pathEnd - authorityEnd);
         var keywords = end < text.Length ? ConnectionKeywords.Read(text.Substring(end + 1)) : null;
         var database = keywords?.First("databasename", "database")
@@ -216,7 +218,7 @@ internal static class UriText
         return ProviderOf(scheme);
     }
 
-    /// <summary><c>oracle:thin:user/password@//host:1521/service</c>.</summary>
+    /// <summary>Parses an Oracle JDBC URL such as <c>oracle:thin:user/password@//host:1521/service</c>.</summary>
     private static ParsedAddress JavaOracle(string text)
     {
         var at = text.LastIndexOf('@');

@@ -1,21 +1,21 @@
 namespace Spof.Analysis.FaultTrees.Compiling;
 
 /// <summary>
-/// Pushes negations down by De Morgan's laws until they cancel out, and refuses the ones that do not. Then merges equal gates, and
-/// gates into the only gate of the same kind that uses them.
+/// Builds a coherent fault tree. It pushes negations down using De Morgan's laws and rejects those that do not cancel out. It
+/// then merges identical gates, and inlines each gate that has a single parent of the same kind.
 /// </summary>
 internal sealed class CoherentForm(FaultTreeModel model, SignedGraph graph)
 {
     private readonly int _events = graph.EventCount;
 
-    // Uses of a node as it is (2n) and negated (2n + 1).
+    // The number of uses of each slot. Slot 2n is node n, and slot 2n + 1 is its negation.
     private readonly int[] _uses = new int[2 * (graph.EventCount + graph.Arguments.Count)];
 
-    // The node of the new form for each of these; -1 where there is none.
+    // The compiled node for each slot, or -1 if there is none.
     private readonly int[] _built = new int[2 * (graph.EventCount + graph.Arguments.Count)];
 
-    // True for a gate whose arguments go into the one gate of the same kind that uses it. Known before gates are built, so that of a long
-    // chain only the last one collects them.
+    // True for a gate that is inlined into its only parent. This is determined before gates are built, so that only the last gate
+    // of a long chain collects the arguments.
     private readonly bool[] _isMerged = new bool[2 * (graph.EventCount + graph.Arguments.Count)];
     private readonly List<Gate> _gates = [];
     private readonly Dictionary<GateKey, int> _known = [];
@@ -31,15 +31,24 @@ internal sealed class CoherentForm(FaultTreeModel model, SignedGraph graph)
         CountUses(top, topGate);
         for (var slot = 0; slot < _uses.Length; slot++)
         {
-            _built[slot] =
-                _uses[slot] == 0 || _isMerged[slot] ? -1
-                : slot / 2 < _events ? slot / 2
-                : BuildGate(slot);
+            _built[slot] = BuildNode(slot);
         }
 
-        // A top event that is one basic event still is a gate, so that whoever solves the tree has one case less.
+        // Wrap a top event that is a single basic event in a gate, so that solvers need no special case.
         var node = _built[Slot(top)];
         return Compact(node < _events ? AddGate(topGate.Name, 1, [node]) : node, topGate);
+    }
+
+    /// <summary>Returns the compiled node for a slot, or -1 if the slot is unused or inlined.</summary>
+    private int BuildNode(int slot)
+    {
+        if (_uses[slot] == 0 || _isMerged[slot])
+        {
+            return -1;
+        }
+
+        var node = slot / 2;
+        return node < _events ? node : BuildGate(slot);
     }
 
     private static int Slot(Literal literal) => (2 * literal.Node) + (literal.IsNegated ? 1 : 0);
@@ -75,21 +84,30 @@ internal sealed class CoherentForm(FaultTreeModel model, SignedGraph graph)
         }
     }
 
-    /// <summary>Not (at least k of n) is at least n - k + 1 of n negations.</summary>
+    /// <summary>
+    /// Returns the threshold of a slot. The negation of "at least k of n" is "at least n - k + 1 of n" negations.
+    /// </summary>
     private int ThresholdOf(int slot)
     {
         var gate = (slot / 2) - _events;
         return slot % 2 == 1 ? graph.Arguments[gate].Length - graph.Threshold[gate] + 1 : graph.Threshold[gate];
     }
 
-    private GateKind KindOf(int slot) =>
-        ThresholdOf(slot) is var threshold && threshold == 1 ? GateKind.Or
-        : threshold == graph.Arguments[(slot / 2) - _events].Length ? GateKind.And
-        : GateKind.Other;
+    private GateKind KindOf(int slot)
+    {
+        var threshold = ThresholdOf(slot);
+        if (threshold == 1)
+        {
+            return GateKind.Or;
+        }
+
+        return threshold == graph.Arguments[(slot / 2) - _events].Length ? GateKind.And : GateKind.Other;
+    }
 
     private void Check(Literal used, GateDefinition user)
     {
-        if (used.Node < _events ? used.IsNegated : graph.Threshold[used.Node - _events] == SignedGraph.Odd)
+        var isIncoherent = used.Node < _events ? used.IsNegated : graph.Threshold[used.Node - _events] == SignedGraph.Odd;
+        if (isIncoherent)
         {
             var why =
                 used.Node < _events
@@ -145,7 +163,7 @@ internal sealed class CoherentForm(FaultTreeModel model, SignedGraph graph)
         return node;
     }
 
-    /// <summary>Leaves out what merging has made superfluous, and the events of other tops.</summary>
+    /// <summary>Creates the tree without the gates and events that the top event no longer refers to.</summary>
     private FaultTree Compact(int top, GateDefinition topGate)
     {
         var isKept = new bool[_events + _gates.Count];

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.FaultTrees.Compiling;
 
-/// <summary>Checks a model, works its constants in, and hands what lies below the top event to <see cref="CoherentForm"/>.</summary>
+/// <summary>Validates a model, folds its constants, and passes the result to <see cref="CoherentForm"/>.</summary>
 internal sealed class FaultTreeCompiler
 {
     private readonly FaultTreeModel _model;

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.FaultTrees.Compiling;
 
-/// <summary>What makes two gates the same: the threshold and the children in ascending order.</summary>
+/// <summary>Identifies equivalent gates by their threshold and sorted children.</summary>
 internal readonly struct GateKey(int threshold, ImmutableArray<int> children) : IEquatable<GateKey>
 {
     private readonly int _threshold = threshold;

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.FaultTrees.Compiling;
 
-/// <summary>The gates of a model, what is used before what uses it; found without recursion, for chains may be long.</summary>
+/// <summary>Sorts the gates of a model topologically, children first. It avoids recursion because chains can be long.</summary>
 internal sealed class GateOrder
 {
     private readonly FaultTreeModel _model;
@@ -14,10 +14,10 @@ internal sealed class GateOrder
         Order = Sort();
     }
 
-    /// <summary>All gates of the model.</summary>
+    /// <summary>The indexes of all gates, children before parents.</summary>
     public int[] Order { get; }
 
-    /// <summary>Gates that no other gate uses.</summary>
+    /// <summary>Returns the gates that no other gate refers to.</summary>
     public IEnumerable<int> Roots()
     {
         var used = new bool[_uses.Length];

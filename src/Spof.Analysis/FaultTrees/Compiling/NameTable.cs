@@ -1,6 +1,6 @@
 namespace Spof.Analysis.FaultTrees.Compiling;
 
-/// <summary>What each name of a model stands for. Gates, basic events and house events share one space of names.</summary>
+/// <summary>Maps the names in a model to their definitions. Gates, basic events and house events share one namespace.</summary>
 internal sealed class NameTable
 {
     private readonly Dictionary<string, Named> _named = new(StringComparer.Ordinal);
@@ -52,7 +52,7 @@ internal enum NameKind
     Gate,
 }
 
-/// <param name="Kind">Which list of the model.</param>
-/// <param name="Index">Place in that list.</param>
-/// <param name="Place">Where it is defined.</param>
+/// <param name="Kind">The kind of definition, which selects a list of the model.</param>
+/// <param name="Index">The index in that list.</param>
+/// <param name="Place">The location of the definition.</param>
 internal readonly record struct Named(NameKind Kind, int Index, Place Place);

@@ -1,8 +1,8 @@
 namespace Spof.Analysis.FaultTrees.Compiling;
 
 /// <summary>A node that may be negated, or a constant.</summary>
-/// <param name="Node">Node of a <see cref="SignedGraph"/>; <see cref="ConstantNode"/> for a constant.</param>
-/// <param name="IsNegated">For a constant: true when it is false.</param>
+/// <param name="Node">A node of a <see cref="SignedGraph"/>, or <see cref="ConstantNode"/> for a constant.</param>
+/// <param name="IsNegated">Whether the node is negated. The constant false is a negated constant.</param>
 internal readonly record struct Literal(int Node, bool IsNegated)
 {
     private const int ConstantNode = -1;
@@ -23,8 +23,8 @@ internal readonly record struct Literal(int Node, bool IsNegated)
 }
 
 /// <summary>
-/// The gates with constants already worked in and with negations still there. A node is an event, or holds when at least
-/// <see cref="Threshold"/> of its arguments do; a threshold of <see cref="Odd"/> marks an exclusive or, which no rule makes coherent.
+/// A gate graph in which constants are folded but negations remain. A gate is true when at least <see cref="Threshold"/> of its
+/// arguments are true. The threshold <see cref="Odd"/> marks an exclusive or, which cannot be made coherent.
 /// </summary>
 internal sealed class SignedGraph(int eventCount)
 {
@@ -32,33 +32,42 @@ internal sealed class SignedGraph(int eventCount)
 
     public int EventCount { get; } = eventCount;
 
-    /// <summary>By gate, that is by node less the number of events.</summary>
+    /// <summary>The arguments of each gate. The index of a gate is its node number minus the number of events.</summary>
     public List<Literal[]> Arguments { get; } = [];
 
     public List<int> Threshold { get; } = [];
 
     public List<GateDefinition> Definition { get; } = [];
 
-    /// <summary>At least <paramref name="minimum"/> of the arguments.</summary>
+    /// <summary>Returns a literal that is true when at least <paramref name="minimum"/> of the arguments are true.</summary>
     public Literal AtLeast(int minimum, IReadOnlyList<Literal> arguments, GateDefinition definition)
     {
-        var open = arguments.Where(a => !a.IsConstant).ToArray();
-        var left = minimum - arguments.Count(a => a.IsTrue);
-        return left <= 0 ? Literal.True
-            : left > open.Length ? Literal.Constant(false)
-            : open.Length == 1 ? open[0]
-            : AddGate(left, open, definition);
+        var variables = arguments.Where(a => !a.IsConstant).ToArray();
+        var remaining = minimum - arguments.Count(a => a.IsTrue);
+        if (remaining <= 0)
+        {
+            return Literal.True;
+        }
+
+        if (remaining > variables.Length)
+        {
+            return Literal.Constant(false);
+        }
+
+        return variables.Length == 1 ? variables[0] : AddGate(remaining, variables, definition);
     }
 
     public Literal Xor(IReadOnlyList<Literal> arguments, GateDefinition definition)
     {
-        var open = arguments.Where(a => !a.IsConstant).ToArray();
-        var flips = arguments.Count(a => a.IsTrue) % 2 == 1;
-        return (
-            open.Length == 0 ? Literal.Constant(false)
-            : open.Length == 1 ? open[0]
-            : AddGate(Odd, open, definition)
-        ).NegateIf(flips);
+        var variables = arguments.Where(a => !a.IsConstant).ToArray();
+        var isInverted = arguments.Count(a => a.IsTrue) % 2 == 1;
+        var result = variables.Length switch
+        {
+            0 => Literal.Constant(false),
+            1 => variables[0],
+            _ => AddGate(Odd, variables, definition),
+        };
+        return result.NegateIf(isInverted);
     }
 
     private Literal AddGate(int threshold, Literal[] arguments, GateDefinition definition)

@@ -1,10 +1,10 @@
 namespace Spof.Analysis.FaultTrees.Diagrams;
 
-/// <summary>
-/// Reduced ordered binary decision diagrams: R. Bryant, <em>Graph-based algorithms for Boolean function manipulation</em>, IEEE
-/// Transactions on Computers 35 (1986). Fault trees here are coherent, so AND and OR are all it takes, and complement edges would
-/// save nothing.
-/// </summary>
+/// <summary>Builds reduced ordered binary decision diagrams (BDDs).</summary>
+/// <remarks>
+/// See R. Bryant, <em>Graph-based algorithms for Boolean function manipulation</em>, IEEE Transactions on Computers 35 (1986).
+/// The fault trees are coherent, so only AND and OR are needed, and complement edges would save nothing.
+/// </remarks>
 internal sealed class BinaryDiagrams(CancellationToken cancellation) : IGateAlgebra
 {
     private const int AndOperation = 1;
@@ -22,16 +22,22 @@ internal sealed class BinaryDiagrams(CancellationToken cancellation) : IGateAlge
     public int Variable(int level) => Nodes.Get(level, 1, 0);
 
     public int And(int left, int right) =>
-        left == 0 || right == 0 ? 0
-        : left == 1 || left == right ? right
-        : right == 1 ? left
-        : Apply(AndOperation, left, right);
+        (left, right) switch
+        {
+            (0, _) or (_, 0) => 0,
+            (1, _) => right,
+            (_, 1) => left,
+            _ => left == right ? right : Apply(AndOperation, left, right),
+        };
 
     public int Or(int left, int right) =>
-        left == 1 || right == 1 ? 1
-        : left == 0 || left == right ? right
-        : right == 0 ? left
-        : Apply(OrOperation, left, right);
+        (left, right) switch
+        {
+            (1, _) or (_, 1) => 1,
+            (0, _) => right,
+            (_, 0) => left,
+            _ => left == right ? right : Apply(OrOperation, left, right),
+        };
 
     private int Apply(int operation, int left, int right)
     {

@@ -2,7 +2,7 @@ using System.Numerics;
 
 namespace Spof.Analysis.FaultTrees.Diagrams;
 
-/// <summary>Results of operations on pairs of nodes. It forgets: a new result takes the place of an older one with the same hash.</summary>
+/// <summary>A lossy cache of operations on pairs of nodes. A new result replaces an older one with the same hash.</summary>
 internal sealed class ComputedTable
 {
     private const int SmallestSize = 1 << 5;
@@ -25,7 +25,7 @@ internal sealed class ComputedTable
             Result = result,
         };
 
-    /// <summary>Keeps the table about as large as the diagram that it serves.</summary>
+    /// <summary>Grows the cache to about the size of the diagram.</summary>
     public void Fit(int nodes)
     {
         if (nodes <= _entries.Length)

@@ -2,18 +2,18 @@ using System.Runtime.CompilerServices;
 
 namespace Spof.Analysis.FaultTrees.Diagrams;
 
-/// <summary>
-/// Families of minimal sets as zero-suppressed decision diagrams: S. Minato, <em>Zero-suppressed BDDs for set manipulation in
-/// combinatorial problems</em>, Design Automation Conference (1993). A path that takes the high edge of a node holds its variable.
-/// No set of a family holds another one, and none is larger than the limit, which loses nothing: a set of order k of a gate needs only
-/// sets of order k of its children.
-/// </summary>
+/// <summary>Builds families of minimal cut sets as zero-suppressed decision diagrams (ZDDs).</summary>
+/// <remarks>
+/// See S. Minato, <em>Zero-suppressed BDDs for set manipulation in combinatorial problems</em>, Design Automation Conference
+/// (1993). A path that takes the high edge of a node contains its variable. No set in a family contains another or exceeds the
+/// order limit. Truncation is exact, because a gate's cut set of order k uses only child cut sets up to order k.
+/// </remarks>
 internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlgebra
 {
     private const int OrOperation = 1;
     private const int SubsumeOperation = 2;
 
-    // The limit is part of what is asked for: operation 3 is AND with limit 0, 5 with limit 1, and so on; 4, 6, … cut off.
+    // Operation codes include the order limit: 3, 5, … are AND with limit 0, 1, …, and 4, 6, … are truncation.
     private const int FirstLimited = 3;
     private const int Unlimited = int.MaxValue / 4;
     private readonly ComputedTable _computed = new();
@@ -26,10 +26,10 @@ internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlge
 
     public NodeStore Nodes { get; } = new();
 
-    /// <param name="nodeLimit">How many nodes there may be.</param>
-    /// <param name="weight">By level: the smallest number of events that the variable stands for.</param>
-    /// <param name="greatestWeight">By level: the greatest such number.</param>
-    /// <param name="maxOrder">Largest number of events of a set; null for any.</param>
+    /// <param name="nodeLimit">The maximum number of nodes.</param>
+    /// <param name="weight">For each level, the smallest number of events that its variable represents.</param>
+    /// <param name="greatestWeight">For each level, the largest number of events that its variable represents.</param>
+    /// <param name="maxOrder">The largest number of events in a set, or null for no limit.</param>
     public void Reset(int nodeLimit, int[] weight, int[] greatestWeight, int? maxOrder)
     {
         Nodes.Reset(nodeLimit);
@@ -44,7 +44,9 @@ internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlge
 
     public int Variable(int level) => _weight[level] > _limit ? 0 : Nodes.Get(level, 1, 0);
 
-    /// <summary>The node, with a variable that no set of <paramref name="high"/> or <paramref name="low"/> holds yet.</summary>
+    /// <summary>
+    /// Returns the node for a variable that does not occur in <paramref name="high"/> or <paramref name="low"/>.
+    /// </summary>
     public int Node(int level, int high, int low)
     {
         if (high == 0 || high == NodeStore.Full || low == NodeStore.Full)
@@ -97,7 +99,7 @@ internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlge
 
     public int And(int left, int right) => And(left, right, _limit);
 
-    /// <summary>The sets of <paramref name="family"/> that hold no set of <paramref name="smaller"/>.</summary>
+    /// <summary>Returns the sets of <paramref name="family"/> that contain no set of <paramref name="smaller"/>.</summary>
     public int Subsume(int family, int smaller)
     {
         if (family == NodeStore.Full || smaller == NodeStore.Full)
@@ -138,10 +140,10 @@ internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlge
         return Keep(SubsumeOperation, family, smaller, result);
     }
 
-    /// <summary>The sets of a family that are no larger than the limit.</summary>
+    /// <summary>Returns the sets of a family that do not exceed the order limit.</summary>
     public int CutOff(int family) => family == NodeStore.Full ? family : CutOff(family, _limit);
 
-    /// <summary>The numbers of events of the smallest and of the largest set; beyond any limit where there is no set.</summary>
+    /// <summary>Returns the sizes of the smallest and largest set. For an empty family, both exceed any limit.</summary>
     public (int Least, int Most) Sizes(int family) => family == 0 ? (Unlimited, Unlimited) : (Least(family), Most(family));
 
     private int And(int left, int right, int limit)
@@ -177,7 +179,7 @@ internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlge
             return known;
         }
 
-        // With the variable each family may use its sets with it and those without it; what needs no variable is taken out again.
+        // The high branch combines sets with and without the variable. Sets that the low branch already covers are removed.
         RuntimeHelpers.EnsureSufficientExecutionStack();
         var level = Math.Min(Nodes.Level(left), Nodes.Level(right));
         var (leftLow, rightLow) = (Without(left, level), Without(right, level));
@@ -185,10 +187,12 @@ internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlge
         var left1 = low == NodeStore.Full ? low : Or(With(left, level), leftLow);
         var right1 = left1 == NodeStore.Full ? left1 : Or(With(right, level), rightLow);
         var rest = limit >= Unlimited ? limit : limit - _weight[level];
-        var high =
-            right1 == NodeStore.Full ? right1
-            : rest < 0 ? 0
-            : And(left1, right1, rest);
+        if (right1 == NodeStore.Full)
+        {
+            return NodeStore.Full;
+        }
+
+        var high = rest < 0 ? 0 : And(left1, right1, rest);
         return Keep(operation, left, right, high == NodeStore.Full ? high : Node(level, Subsume(high, low), low));
     }
 
@@ -213,11 +217,13 @@ internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlge
         RuntimeHelpers.EnsureSufficientExecutionStack();
         var level = Nodes.Level(family);
         var low = CutOff(Nodes.Low(family), limit);
-        var rest = limit - _weight[level];
-        var high =
-            low == NodeStore.Full ? low
-            : rest < 0 ? 0
-            : CutOff(Nodes.High(family), rest);
+        if (low == NodeStore.Full)
+        {
+            return NodeStore.Full;
+        }
+
+        var remainingLimit = limit - _weight[level];
+        var high = remainingLimit < 0 ? 0 : CutOff(Nodes.High(family), remainingLimit);
         return Keep(operation, family, 0, high == NodeStore.Full ? high : Node(level, high, low));
     }
 
@@ -248,7 +254,7 @@ internal sealed class CutSetDiagrams(CancellationToken cancellation) : IGateAlge
         return _most[node];
     }
 
-    // Sizes of the smallest and largest set of each node, made up for the nodes that have come since.
+    // Computes the smallest and largest set size for the nodes added since the last call.
     private void Measure()
     {
         if (_measured == Nodes.Count)

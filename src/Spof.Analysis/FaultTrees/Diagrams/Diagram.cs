@@ -1,6 +1,6 @@
 namespace Spof.Analysis.FaultTrees.Diagrams;
 
-/// <summary>A finished decision diagram: only the nodes below its root, children before parents, so that a sweep is a plain loop.</summary>
+/// <summary>A finished decision diagram. It contains only nodes reachable from its root, with children before parents.</summary>
 internal sealed class Diagram
 {
     private Diagram(int[] level, int[] high, int[] low, int root)
@@ -19,10 +19,10 @@ internal sealed class Diagram
 
     public int Root { get; }
 
-    /// <summary>With the two terminals.</summary>
+    /// <summary>The number of nodes, including the two terminals.</summary>
     public int Count => Level.Length;
 
-    /// <summary>Takes what lies below a root out of a store.</summary>
+    /// <summary>Copies the nodes that are reachable from a root out of a store.</summary>
     public static Diagram From(NodeStore store, int root)
     {
         var isKept = new bool[Math.Max(root, 1) + 1];

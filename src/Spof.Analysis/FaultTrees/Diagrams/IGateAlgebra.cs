@@ -1,11 +1,11 @@
 namespace Spof.Analysis.FaultTrees.Diagrams;
 
-/// <summary>What a gate needs of a kind of diagram; both engines build a tree with it in the same way.</summary>
+/// <summary>The operations needed to build a gate, so that BDDs and ZDDs can be built by the same code.</summary>
 internal interface IGateAlgebra
 {
     NodeStore Nodes { get; }
 
-    /// <summary>The function of the single variable at a level.</summary>
+    /// <summary>Returns the diagram of the single variable at a level.</summary>
     int Variable(int level);
 
     int Or(int left, int right);

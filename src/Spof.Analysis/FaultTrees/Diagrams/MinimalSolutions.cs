@@ -1,15 +1,16 @@
 namespace Spof.Analysis.FaultTrees.Diagrams;
 
-/// <summary>
-/// From the function to its minimal cut sets: A. Rauzy, <em>New algorithms for fault trees analysis</em>, Reliability Engineering and
-/// System Safety 40 (1993). Of the sets that bring the top down together with a variable, those are minimal that do not do so without it.
-/// </summary>
+/// <summary>Extracts the minimal cut sets from the BDD of a top event.</summary>
+/// <remarks>
+/// A set that contains a variable is minimal only if it does not cause the top event without that variable. See A. Rauzy,
+/// <em>New algorithms for fault trees analysis</em>, Reliability Engineering and System Safety 40 (1993).
+/// </remarks>
 internal sealed class MinimalSolutions(CutSetDiagrams sets, Diagram function)
 {
     private const int NotSatisfying = 1;
     private readonly ComputedTable _computed = new();
 
-    /// <returns>A node of the store of cut sets, or <see cref="NodeStore.Full"/>.</returns>
+    /// <returns>The root of the cut set ZDD, or <see cref="NodeStore.Full"/> if the node limit is reached.</returns>
     public int Build()
     {
         var solutions = new int[function.Count];
@@ -28,7 +29,7 @@ internal sealed class MinimalSolutions(CutSetDiagrams sets, Diagram function)
         return solutions[function.Root];
     }
 
-    /// <summary>The sets of a family whose events alone do not make a function true.</summary>
+    /// <summary>Returns the sets of a family that do not satisfy the function at a BDD node.</summary>
     private int Without(int family, int node)
     {
         if (family == 0 || node == 1)
@@ -38,7 +39,7 @@ internal sealed class MinimalSolutions(CutSetDiagrams sets, Diagram function)
 
         if (node == 0 || family == 1)
         {
-            // The empty set makes a coherent function true only where it is constant.
+            // The empty set satisfies a coherent function only if the function is constant.
             return family;
         }
 

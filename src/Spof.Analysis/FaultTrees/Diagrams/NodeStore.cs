@@ -1,12 +1,12 @@
 namespace Spof.Analysis.FaultTrees.Diagrams;
 
 /// <summary>
-/// The nodes of a decision diagram as arrays, each (level, high, low) once. Nodes 0 and 1 are the terminals. A child has a smaller
-/// number and a greater level than its parent.
+/// Stores the unique (level, high, low) nodes of a decision diagram in arrays. Nodes 0 and 1 are the terminals. A child has a
+/// lower number and a greater level than its parent.
 /// </summary>
 internal sealed class NodeStore
 {
-    /// <summary>Given in place of a node when the store is full; every operation passes it on.</summary>
+    /// <summary>The value returned instead of a node when the store is full. Every operation propagates it.</summary>
     public const int Full = -1;
     public const int TerminalLevel = int.MaxValue;
     private const int SmallestSize = 1 << 5;
@@ -19,7 +19,7 @@ internal sealed class NodeStore
 
     public int Count { get; private set; }
 
-    /// <summary>How many nodes the store may hold.</summary>
+    /// <summary>The maximum number of nodes.</summary>
     public int Limit { get; private set; }
 
     public int Level(int node) => _level[node];
@@ -36,7 +36,7 @@ internal sealed class NodeStore
         Limit = limit;
     }
 
-    /// <returns>The node, or <see cref="Full"/>.</returns>
+    /// <returns>The existing or new node, or <see cref="Full"/>.</returns>
     public int Get(int level, int high, int low)
     {
         var mask = _slots.Length - 1;

@@ -1,6 +1,6 @@
 namespace Spof.Analysis.FaultTrees.OpenPsa;
 
-/// <summary>Collects what the inputs define, and makes a model of it once all names are known.</summary>
+/// <summary>Collects the definitions of Open-PSA inputs, and builds a model once all names are known.</summary>
 internal sealed class Definitions
 {
     private const int DeepestNesting = 100;
@@ -132,9 +132,9 @@ internal sealed class Definitions
         Only(house) is { Name: "constant" } constant ? constant.Boolean() : throw Only(house).NotSupported();
 }
 
-/// <param name="Name">Name in the model.</param>
-/// <param name="Element">The element that defines it.</param>
-/// <param name="Path">The containers that it lies in.</param>
+/// <param name="Name">The unique name in the model.</param>
+/// <param name="Element">The defining XML element.</param>
+/// <param name="Path">The dot-separated names of the enclosing containers.</param>
 internal sealed record Definition(string Name, Element Element, string Path)
 {
     public Place Place => Element.Place;

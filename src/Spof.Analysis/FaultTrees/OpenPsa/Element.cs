@@ -2,9 +2,9 @@ using System.Globalization;
 
 namespace Spof.Analysis.FaultTrees.OpenPsa;
 
-/// <summary>An element of an input as far as a model needs it: without text, for nothing but labels has any.</summary>
-/// <param name="name">Its name.</param>
-/// <param name="place">Where its start tag stands.</param>
+/// <summary>An XML element of an Open-PSA input. Text content is dropped, because only labels have any.</summary>
+/// <param name="name">The element name.</param>
+/// <param name="place">The location of the start tag.</param>
 internal sealed class Element(string name, Place place)
 {
     private readonly Dictionary<string, string> _attributes = [];
@@ -14,7 +14,7 @@ internal sealed class Element(string name, Place place)
 
     public Place Place { get; } = place;
 
-    /// <summary>What it holds besides its description.</summary>
+    /// <summary>The child elements, except for the descriptive "label" and "attributes" elements.</summary>
     public IReadOnlyList<Element> Content => _content;
 
     public string? Attribute(string name) => _attributes.GetValueOrDefault(name);

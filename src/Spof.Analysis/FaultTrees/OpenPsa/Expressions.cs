@@ -1,13 +1,13 @@
 namespace Spof.Analysis.FaultTrees.OpenPsa;
 
-/// <summary>Reads probabilities: constants, and parameters that are constants.</summary>
+/// <summary>Reads probability expressions. Only constants, and parameters that resolve to constants, are supported.</summary>
 internal sealed class Expressions(Scopes scopes, IEnumerable<Definition> parameters)
 {
     private readonly Dictionary<string, Definition> _parameters = Unique(parameters);
 
     public double Value(Element element, Definition user)
     {
-        // A parameter may be another one; more steps than there are parameters are a circle.
+        // A parameter may refer to another parameter. More steps than there are parameters indicate a cycle.
         for (var steps = 0; element.Name == "parameter"; steps++)
         {
             var name = scopes.Resolve(user.Path, element.Required("name"));

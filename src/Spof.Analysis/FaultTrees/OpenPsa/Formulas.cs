@@ -40,13 +40,10 @@ internal sealed class Formulas(Scopes scopes, IReadOnlyDictionary<string, string
             _ => throw element.NotSupported(),
         };
         ImmutableArray<Formula> arguments = [.. element.Content.Select(e => Read(e, gate, depth + 1))];
-        return new OperationFormula(
-            operation,
-            arguments,
-            operation is FormulaOperator.AtLeast or FormulaOperator.Cardinality ? element.RequiredCount("min") : 0,
-            operation == FormulaOperator.Cardinality ? element.RequiredCount("max") : 0,
-            element.Place
-        );
+        var hasMinimum = operation is FormulaOperator.AtLeast or FormulaOperator.Cardinality;
+        var minimum = hasMinimum ? element.RequiredCount("min") : 0;
+        var maximum = operation == FormulaOperator.Cardinality ? element.RequiredCount("max") : 0;
+        return new OperationFormula(operation, arguments, minimum, maximum, element.Place);
     }
 
     private ReferenceFormula Reference(Element element, Definition gate, string? kind)

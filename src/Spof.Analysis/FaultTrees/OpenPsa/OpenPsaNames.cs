@@ -2,7 +2,7 @@ using System.Xml;
 
 namespace Spof.Analysis.FaultTrees.OpenPsa;
 
-/// <summary>A name of the format for each node of a tree, no two of them equal.</summary>
+/// <summary>Assigns a unique, valid Open-PSA name to each node of a tree.</summary>
 internal sealed class OpenPsaNames
 {
     private readonly string[] _names;
@@ -12,7 +12,7 @@ internal sealed class OpenPsaNames
         _names = new string[tree.Events.Length + tree.Gates.Length];
         var taken = new HashSet<string>(StringComparer.Ordinal);
 
-        // From the top down, so that of several gates with one name the outer one keeps it; events keep theirs before all gates.
+        // Events get their names first. Gates follow from the top down, so the outermost of several same-named gates keeps it.
         for (var node = 0; node < tree.Events.Length; node++)
         {
             _names[node] = Take(taken, tree.Events[node].Name);
@@ -26,7 +26,10 @@ internal sealed class OpenPsaNames
 
     public string this[int node] => _names[node];
 
-    /// <summary>A letter or underscore, then letters, digits, underscores and hyphens; a hyphen stands neither last nor twice.</summary>
+    /// <summary>
+    /// Converts a name to a valid Open-PSA identifier: a letter or underscore followed by letters, digits, underscores and
+    /// hyphens, with no double or trailing hyphen.
+    /// </summary>
     public static string Legal(string name)
     {
         var legal = string.Concat(name.Select(c => char.IsAsciiLetterOrDigit(c) || c == '_' || c == '-' ? c : '_'));
@@ -34,7 +37,7 @@ internal sealed class OpenPsaNames
         return legal.Length > 0 && (char.IsAsciiLetter(legal[0]) || legal[0] == '_') ? legal : "_" + legal;
     }
 
-    /// <summary>Without characters that XML cannot hold.</summary>
+    /// <summary>Replaces characters that are invalid in XML with underscores.</summary>
     public static string Printable(string text) => string.Concat(text.Select(c => XmlConvert.IsXmlChar(c) ? c : '_'));
 
     private static string Take(HashSet<string> taken, string name)

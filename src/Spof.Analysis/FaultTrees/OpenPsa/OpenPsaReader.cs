@@ -2,19 +2,19 @@ using System.Xml;
 
 namespace Spof.Analysis.FaultTrees.OpenPsa;
 
-/// <summary>
-/// Reads fault trees in the Open-PSA Model Exchange Format (version 2.0d; A. Epstein and A. Rauzy, 2008). A model may lie in several
-/// files. What is not understood is an error, because leaving it out would change the answer. A document type is skipped, so that
-/// there are no entities.
-/// </summary>
+/// <summary>Reads fault trees in the Open-PSA Model Exchange Format (version 2.0d; A. Epstein and A. Rauzy, 2008).</summary>
+/// <remarks>
+/// A model may span several files. Unsupported elements are errors, because ignoring them would change the result. DTDs are
+/// ignored, so no entities are expanded.
+/// </remarks>
 public static class OpenPsaReader
 {
     private const long LargestInput = 256L << 20;
 
     public static FaultTreeModel Read(Stream input) => Read([input]);
 
-    /// <param name="inputs">The parts of one model; <see cref="Place.Source"/> counts them.</param>
-    /// <exception cref="FaultTreeException">An input is no XML, or it holds something that is wrong or not supported.</exception>
+    /// <param name="inputs">The files of one model. <see cref="Place.Source"/> is an index into this list.</param>
+    /// <exception cref="FaultTreeException">An input is not XML, or contains an invalid or unsupported element.</exception>
     public static FaultTreeModel Read(IReadOnlyList<Stream> inputs)
     {
         var definitions = new Definitions();
@@ -84,7 +84,7 @@ public static class OpenPsaReader
         return root!;
     }
 
-    // The runtime ends its message with the position, which is told apart.
+    // XmlException appends the position to its message. Remove it, because the location is reported separately.
     private static string Sentence(XmlException problem)
     {
         var end = problem.Message.LastIndexOf(" Line ", StringComparison.Ordinal);

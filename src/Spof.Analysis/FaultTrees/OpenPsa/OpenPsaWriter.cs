@@ -4,10 +4,12 @@ using System.Xml;
 
 namespace Spof.Analysis.FaultTrees.OpenPsa;
 
-/// <summary>Writes a fault tree in the Open-PSA Model Exchange Format, so that other tools can check an answer.</summary>
+/// <summary>Writes a fault tree in the Open-PSA Model Exchange Format, so that other tools can verify the results.</summary>
 public static class OpenPsaWriter
 {
-    /// <summary>Names that the format does not allow are rewritten; the label keeps what they were.</summary>
+    /// <summary>
+    /// Writes the tree. A name that the format does not allow is rewritten, and the original is kept as a label.
+    /// </summary>
     public static void Write(FaultTree tree, Stream output)
     {
         var settings = new XmlWriterSettings
@@ -22,7 +24,7 @@ public static class OpenPsaWriter
         xml.WriteStartElement("define-fault-tree");
         xml.WriteAttributeString("name", OpenPsaNames.Legal(tree.Name));
 
-        // The top event comes first; other tools take it for the top by that, too.
+        // Write the top event first, because other tools treat the first gate as the top.
         for (var gate = tree.Gates.Length - 1; gate >= 0; gate--)
         {
             WriteGate(xml, tree, names, tree.Events.Length + gate);
@@ -58,17 +60,19 @@ public static class OpenPsaWriter
 
         if (gate.Children is [var only])
         {
-            // An operator takes two arguments or more.
+            // An operator needs at least two arguments.
             WriteReference(xml, tree, names, only);
             xml.WriteEndElement();
             return;
         }
 
-        xml.WriteStartElement(
-            gate.IsOr ? "or"
-            : gate.IsAnd ? "and"
-            : "atleast"
-        );
+        var operatorName = gate switch
+        {
+            { IsOr: true } => "or",
+            { IsAnd: true } => "and",
+            _ => "atleast",
+        };
+        xml.WriteStartElement(operatorName);
         if (!gate.IsOr && !gate.IsAnd)
         {
             xml.WriteAttributeString("min", gate.Threshold.ToString(CultureInfo.InvariantCulture));

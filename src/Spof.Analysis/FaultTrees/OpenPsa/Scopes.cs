@@ -1,14 +1,14 @@
 namespace Spof.Analysis.FaultTrees.OpenPsa;
 
 /// <summary>
-/// Which definition a reference means. What is public is known everywhere by its name; what is private only by its path, which may
-/// leave out the containers that reference and definition have in common.
+/// Resolves references to definitions. A public definition is visible everywhere by its name. A private one needs its path, from
+/// which the containers that it shares with the reference may be omitted.
 /// </summary>
 internal sealed class Scopes
 {
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
 
-    /// <returns>The name in the model: the own one of what is public, else the whole path.</returns>
+    /// <returns>The name in the model: the simple name for a public definition, and the full path for a private one.</returns>
     public string AddPath(string path, string name, bool isPrivate)
     {
         var whole = Join(path, name);
@@ -16,14 +16,14 @@ internal sealed class Scopes
         _names.TryAdd(whole, unique);
         if (!isPrivate)
         {
-            // What is public in the model goes before what only looks like it by its path.
+            // A public name takes precedence over a path with the same text.
             _names[name] = unique;
         }
 
         return unique;
     }
 
-    /// <returns>The name in the model; the reference itself where nothing is called so.</returns>
+    /// <returns>The name in the model, or the reference itself if no definition matches.</returns>
     public string Resolve(string path, string reference)
     {
         for (var container = path; container.Length > 0; container = Parent(container))

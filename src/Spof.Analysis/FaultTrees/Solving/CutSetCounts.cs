@@ -3,8 +3,8 @@ using System.Numerics;
 namespace Spof.Analysis.FaultTrees.Solving;
 
 /// <summary>
-/// Counts sets by order without listing them: with each diagram node a polynomial whose coefficient i is the number of sets of order i.
-/// A set that holds a module stands for as many sets as the module has.
+/// Counts cut sets by order without enumerating them. Each diagram node gets a polynomial whose coefficient i is the number of
+/// sets of order i. A set that contains a module counts once for each cut set of that module.
 /// </summary>
 internal static class CutSetCounts
 {
@@ -26,8 +26,8 @@ internal static class CutSetCounts
         T[] single = [T.Zero, T.One];
         var byNode = new Dictionary<int, T[]>();
 
-        // A polynomial has as many coefficients as its longest set has events. Only those that are still needed are kept, for a long chain of
-        // gates would else fill a triangle.
+        // A polynomial has one coefficient per order. Release those that are no longer needed, because a long chain of gates
+        // would otherwise use quadratic memory.
         var moduleUses = modules.SelectMany(m => m.CutSets!.Order).CountBy(n => n).ToDictionary();
         foreach (var module in modules)
         {
@@ -74,7 +74,7 @@ internal static class CutSetCounts
         return byNode[modules[^1].Root];
     }
 
-    // low + high * variable, up to an order
+    // Returns the polynomial low + high * variable, truncated at maxOrder.
     private static T[] AddCounts<T>(T[] low, T[] high, T[] variable, int maxOrder)
         where T : IBinaryInteger<T>
     {

@@ -1,12 +1,14 @@
 namespace Spof.Analysis.FaultTrees.Solving;
 
-/// <summary>Lists the sets of the diagrams one by one, with modules written out.</summary>
+/// <summary>Enumerates the cut sets of solved modules, expanding each module into its basic events.</summary>
 internal sealed class CutSetWalk(FaultTree tree, IReadOnlyList<SolvedModule> modules)
 {
-    // Bit i of a mask: there is a set of order i; the last bit stands for all greater orders.
+    // Bit i of a mask is set when there is a cut set of order i. The last bit covers all higher orders.
     private const int LastBit = 63;
 
-    /// <summary>Nobody reads a longer set, and the walk goes one step down for each of its events.</summary>
+    /// <summary>
+    /// The largest order that is enumerated. Larger sets are unreadable, and each event adds a level of recursion.
+    /// </summary>
     private const int LongestListed = 500;
 
     private readonly Lazy<Dictionary<int, Part>> _parts = new(() => Parts(tree, modules));
@@ -84,14 +86,13 @@ internal sealed class CutSetWalk(FaultTree tree, IReadOnlyList<SolvedModule> mod
 
                 foreach (var rest in Sets(part, diagram.High[node], order - own))
                 {
-                    foreach (
-                        var set in variable.Diagram is { } inner
-                            ? Sets(variable, inner.Diagram.Root, own)
-                            :
-                            [
-                                [variable.Node],
-                            ]
-                    )
+                    var variableSets = variable.Diagram is { } inner
+                        ? Sets(variable, inner.Diagram.Root, own)
+                        :
+                        [
+                            [variable.Node],
+                        ];
+                    foreach (var set in variableSets)
                     {
                         yield return rest.AddRange(set);
                     }
@@ -105,9 +106,9 @@ internal sealed class CutSetWalk(FaultTree tree, IReadOnlyList<SolvedModule> mod
         }
     }
 
-    /// <param name="Node">An event or a module.</param>
-    /// <param name="Diagram">The sets of a module; null for an event.</param>
-    /// <param name="Masks">By node of the diagram: the orders of its sets.</param>
-    /// <param name="Orders">The orders of all its sets.</param>
+    /// <param name="Node">The tree node of a basic event or a module.</param>
+    /// <param name="Diagram">The cut sets of a module, or null for a basic event.</param>
+    /// <param name="Masks">For each diagram node, the mask of the orders of its sets.</param>
+    /// <param name="Orders">The mask of the orders of all sets of this variable.</param>
     private sealed record Part(int Node, OrderedDiagram? Diagram, ulong[] Masks, ulong Orders);
 }

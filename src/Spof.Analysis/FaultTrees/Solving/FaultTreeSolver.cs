@@ -2,10 +2,10 @@ using System.Runtime.ExceptionServices;
 
 namespace Spof.Analysis.FaultTrees.Solving;
 
-/// <summary>Solves a fault tree module by module and puts the answers together.</summary>
+/// <summary>Solves a fault tree module by module and combines the results.</summary>
 internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, CancellationToken cancellation)
 {
-    // Operations on diagrams call themselves once per level. What exceeds this many levels gets a stack of its own size.
+    // Diagram operations recurse once per level. Deeper trees are solved on a thread with a stack of sufficient size.
     private const int LevelsOnCallersStack = 1000;
     private const long StackPerLevel = 1500;
     private const int LargestStack = 1 << 30;
@@ -43,10 +43,7 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
 
     private FaultTreeSolution Solve(ModuleGraph graph)
     {
-        var whyNoProbability =
-            !options.Probability ? "not asked for"
-            : tree.Events.FirstOrDefault(e => e.Probability is null) is { } unknown ? $"'{unknown.Name}' has no probability"
-            : null;
+        var whyNoProbability = FindReasonToSkipProbability();
         var whyNoSets = options.CutSets ? null : "not asked for";
         var solver = new ModuleSolver(tree, graph, options, cancellation);
         var solved = new List<SolvedModule>();
@@ -78,6 +75,18 @@ internal sealed class FaultTreeSolver(FaultTree tree, FaultTreeOptions options, 
             WhyNoProbability = whyNoProbability,
             Function = function,
         };
+    }
+
+    private string? FindReasonToSkipProbability()
+    {
+        if (!options.Probability)
+        {
+            return "not asked for";
+        }
+
+        return tree.Events.FirstOrDefault(e => e.Probability is null) is { } unknown
+            ? $"'{unknown.Name}' has no probability"
+            : null;
     }
 
     private string TooLarge(Module module, string what) =>

@@ -2,14 +2,14 @@ using Spof.Analysis.FaultTrees.Diagrams;
 
 namespace Spof.Analysis.FaultTrees.Solving;
 
-/// <summary>Builds the diagram of a module bottom-up, in either kind of diagram.</summary>
+/// <summary>Builds the BDD or ZDD of a module bottom-up.</summary>
 internal sealed class GateBuilder(FaultTree tree, IGateAlgebra algebra)
 {
     private readonly int[] _built = new int[tree.Events.Length + tree.Gates.Length];
 
-    /// <param name="module">What to build.</param>
-    /// <param name="order">Its variables, by level.</param>
-    /// <returns>The node of its root, or <see cref="NodeStore.Full"/>.</returns>
+    /// <param name="module">The module to build.</param>
+    /// <param name="order">The variables of the module, by level.</param>
+    /// <returns>The root node of the diagram, or <see cref="NodeStore.Full"/> if the node limit is reached.</returns>
     public int Build(Module module, int[] order)
     {
         for (var level = 0; level < order.Length; level++)
@@ -20,7 +20,8 @@ internal sealed class GateBuilder(FaultTree tree, IGateAlgebra algebra)
         foreach (var node in module.Gates)
         {
             var gate = tree.GateOf(node);
-            _built[node] = gate.Children.Length == 0 ? (gate.IsAlways ? 1 : 0) : Combine(gate);
+            var constant = gate.IsAlways ? 1 : 0;
+            _built[node] = gate.Children.Length == 0 ? constant : Combine(gate);
             if (_built[node] == NodeStore.Full)
             {
                 return NodeStore.Full;
@@ -32,7 +33,7 @@ internal sealed class GateBuilder(FaultTree tree, IGateAlgebra algebra)
 
     private int Combine(Gate gate)
     {
-        // The deepest first: each further child then lies above what is built already, and little of it is walked again.
+        // Start with the deepest child. Each later child then lies above the partial result, so little of it is traversed again.
         ImmutableArray<int> children =
         [
             .. gate.Children.Select(c => _built[c]).OrderByDescending(n => n < 0 ? -1 : algebra.Nodes.Level(n)),
@@ -52,8 +53,8 @@ internal sealed class GateBuilder(FaultTree tree, IGateAlgebra algebra)
     }
 
     /// <summary>
-    /// With the children after the i-th: at least j of them, for each j that can still decide. A child more is
-    /// "(it and at least j - 1 of the rest) or at least j of the rest": k(n - k + 1) steps in all.
+    /// Builds a k-of-n gate by dynamic programming in k(n - k + 1) steps. After adding a child, "at least j" is "this child and
+    /// at least j - 1 of the previous ones, or at least j of the previous ones".
     /// </summary>
     private int AtLeast(int threshold, ImmutableArray<int> children)
     {

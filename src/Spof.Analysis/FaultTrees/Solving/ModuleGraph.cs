@@ -1,13 +1,13 @@
 namespace Spof.Analysis.FaultTrees.Solving;
 
-/// <summary>A gate that shares nothing below it with the rest of the tree, so that the rest may take it for one event.</summary>
-/// <param name="Root">Its node.</param>
-/// <param name="Gates">Its gates down to, but without, other modules; ascending, the root last.</param>
+/// <summary>A subtree that shares no events with the rest of the fault tree, so it can be treated as a single event.</summary>
+/// <param name="Root">The node of the module's root gate.</param>
+/// <param name="Gates">The gates of the module in ascending order, excluding nested modules. The root is last.</param>
 internal sealed record Module(int Root, int[] Gates);
 
 /// <summary>
-/// The modules of a tree, found by two walks: Y. Dutuit and A. Rauzy, <em>A linear-time algorithm to find modules of fault trees</em>,
-/// IEEE Transactions on Reliability 45 (1996).
+/// Finds the modules of a fault tree in two traversals. See Y. Dutuit and A. Rauzy, <em>A linear-time algorithm to find modules
+/// of fault trees</em>, IEEE Transactions on Reliability 45 (1996).
 /// </summary>
 internal sealed class ModuleGraph
 {
@@ -34,13 +34,13 @@ internal sealed class ModuleGraph
         ];
     }
 
-    /// <summary>By node.</summary>
+    /// <summary>For each node, whether it is the root of a module.</summary>
     public bool[] IsModule { get; }
 
-    /// <summary>Ascending, so that a module comes after those that it uses; the top event is the last.</summary>
+    /// <summary>The modules in ascending order, so that each follows those it contains. The top event is last.</summary>
     public IReadOnlyList<Module> Modules { get; }
 
-    /// <summary>A gate that belongs to the module of its user, not an event and not a module.</summary>
+    /// <summary>Returns true for a gate that is not the root of a module.</summary>
     public bool IsInner(int node) => !_tree.IsEvent(node) && !IsModule[node];
 
     private void Walk()

@@ -3,8 +3,8 @@ using Spof.Analysis.FaultTrees.Diagrams;
 namespace Spof.Analysis.FaultTrees.Solving;
 
 /// <summary>
-/// Builds the diagrams of one module after the other. Several variable orders race: all of them with room for few nodes, then all with
-/// more, so that a bad order costs no more than a fraction of what the good one costs.
+/// Builds the decision diagrams of a fault tree, one module at a time. Tries every variable order with a small node limit before
+/// it raises the limit, so that little time is spent on a bad order.
 /// </summary>
 internal sealed class ModuleSolver
 {
@@ -15,11 +15,11 @@ internal sealed class ModuleSolver
     private readonly BinaryDiagrams _functions;
     private readonly GateBuilder _functionBuilder;
 
-    // Not every question is one for cut sets.
+    // Created on demand, because not every caller requests cut sets.
     private readonly Lazy<CutSetDiagrams> _sets;
     private readonly Lazy<GateBuilder> _setBuilder;
 
-    // By node: the smallest and greatest order of the cut sets of an event or module.
+    // The smallest and the largest cut set order of each event or module, indexed by node.
     private readonly int[] _least;
     private readonly int[] _greatest;
 
@@ -44,17 +44,18 @@ internal sealed class ModuleSolver
             wantsFunction || (wantsSets && !isLimited && _options.Engine != FaultTreeEngine.BottomUp)
                 ? Function(module, orders)
                 : null;
-        var sets = !wantsSets
-            ? null
-            : _options.Engine switch
-            {
-                FaultTreeEngine.BottomUp => BottomUp(module, orders),
-                FaultTreeEngine.MinimalSolutions => Minimal(module, function ?? Function(module, orders)),
-                _ when isLimited => BottomUp(module, orders) ?? Minimal(module, function ?? Function(module, orders)),
-                _ => Minimal(module, function) ?? BottomUp(module, orders),
-            };
+        var sets = wantsSets ? BuildCutSets(module, orders, function) : null;
         return new SolvedModule(module.Root, wantsFunction ? function : null, sets);
     }
+
+    private OrderedDiagram? BuildCutSets(Module module, int[][] orders, OrderedDiagram? bdd) =>
+        _options.Engine switch
+        {
+            FaultTreeEngine.BottomUp => BottomUp(module, orders),
+            FaultTreeEngine.MinimalSolutions => Minimal(module, bdd ?? Function(module, orders)),
+            _ when _options.MaxOrder is not null => BottomUp(module, orders) ?? Minimal(module, bdd ?? Function(module, orders)),
+            _ => Minimal(module, bdd) ?? BottomUp(module, orders),
+        };
 
     private OrderedDiagram? Function(Module module, int[][] orders)
     {

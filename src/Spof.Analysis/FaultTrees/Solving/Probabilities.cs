@@ -1,15 +1,15 @@
 namespace Spof.Analysis.FaultTrees.Solving;
 
-/// <summary>The exact probability of the top event, and how much each event matters for it.</summary>
+/// <summary>Computes the exact probability of the top event and the importance measures of each basic event.</summary>
 internal sealed class Probabilities
 {
-    // Above this share of the top event, P - q B would cancel too many digits.
+    // When an event contributes more than this share of the top event, P - q * Birnbaum loses too many digits to cancellation.
     private const double NearlyAll = 0.999;
     private readonly TopFunction _function;
     private readonly double[] _events;
 
     /// <param name="tree">A tree whose events all have a probability.</param>
-    /// <param name="function">Its top event.</param>
+    /// <param name="function">The solved top event of the tree.</param>
     public Probabilities(FaultTree tree, TopFunction function)
     {
         _function = function;

@@ -1,15 +1,15 @@
 namespace Spof.Analysis.FaultTrees.Solving;
 
 /// <summary>
-/// The function of a top event as solved diagrams: its probability for any probabilities of the events, by Shannon's expansion, and the
-/// derivatives in a second sweep from the root down. A module is one variable of its user, so derivatives multiply along the modules.
+/// Evaluates the top event of a fault tree from the BDDs of its modules. A bottom-up pass computes the probability by Shannon
+/// expansion, and a top-down pass computes the derivatives. A module is one variable of its parent, so the chain rule applies.
 /// </summary>
 internal sealed class TopFunction(FaultTree tree, IReadOnlyList<SolvedModule> modules)
 {
-    /// <param name="events">Probability of each event.</param>
+    /// <summary>Returns the probability of the top event, given the probability of each basic event.</summary>
     public double Probability(ReadOnlySpan<double> events) => SweepUp(events)[tree.Top];
 
-    /// <returns>The probability of the top event, and its derivative by that of each node that is an event or a module.</returns>
+    /// <summary>Returns the probability of the top event and its partial derivative for each event and module, by node.</summary>
     public (double Top, double[] Derivatives) Differentiate(ReadOnlySpan<double> events)
     {
         var values = SweepUp(events);
@@ -34,7 +34,7 @@ internal sealed class TopFunction(FaultTree tree, IReadOnlyList<SolvedModule> mo
         return (values[tree.Top], derivative);
     }
 
-    /// <returns>Probabilities of events and modules, by node.</returns>
+    /// <summary>Returns the probabilities of all events and modules, indexed by node.</summary>
     private double[] SweepUp(ReadOnlySpan<double> events)
     {
         var values = new double[tree.Events.Length + tree.Gates.Length];

@@ -1,8 +1,8 @@
 namespace Spof.Analysis.FaultTrees.Solving;
 
 /// <summary>
-/// Orders of the variables of a module: events and modules as a depth-first walk meets them, so that what stands together in the tree
-/// stands together in the diagram. Which child goes first decides much, and no rule is best for all trees; so there are several.
+/// Generates BDD variable orders for a module by depth-first traversal, so that variables that are close in the tree are close in
+/// the diagram. The order of the children strongly affects the diagram size, and no heuristic is best for all trees.
 /// </summary>
 internal sealed class VariableOrders
 {
@@ -19,15 +19,17 @@ internal sealed class VariableOrders
         _users = new int[_leaves.Length];
         for (var node = 0; node < _leaves.Length; node++)
         {
-            _leaves[node] = tree.IsEvent(node) ? 1 : tree.GateOf(node).Children.Sum(c => modules.IsModule[c] ? 1 : _leaves[c]);
+            _leaves[node] = tree.IsEvent(node) ? 1 : tree.GateOf(node).Children.Sum(CountLeaves);
             foreach (var child in tree.IsEvent(node) ? [] : tree.GateOf(node).Children)
             {
                 _users[child]++;
             }
         }
+
+        double CountLeaves(int child) => modules.IsModule[child] ? 1 : _leaves[child];
     }
 
-    /// <summary>The orders worth trying, without repetition, the most promising first.</summary>
+    /// <summary>Returns the distinct candidate orders, the most promising first.</summary>
     public IEnumerable<int[]> OrdersToTry(Module module)
     {
         if (module.Gates.Length == 1)
@@ -38,7 +40,7 @@ internal sealed class VariableOrders
             ];
         }
 
-        // Small parts first; as written; what is shared most first; large parts first.
+        // The heuristics: smallest subtree first, declaration order, most shared first, largest subtree first.
         Comparison<int>?[] rules =
         [
             (a, b) => _leaves[a].CompareTo(_leaves[b]),

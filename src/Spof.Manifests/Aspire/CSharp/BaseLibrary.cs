@@ -3,28 +3,38 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Aspire.CSharp;
 
-/// <summary>What programs use of .NET to compute names, numbers and conditions. Each method gives null for a call that is not known.</summary>
+/// <summary>
+/// Emulates the .NET APIs that programs use to compute names, numbers and conditions. Unsupported calls return null.
+/// </summary>
 internal sealed class BaseLibrary(Interpreter program, ILibrary library)
 {
     private readonly Collections _collections = new(program);
 
-    /// <summary>Ends a <c>Try…</c> method: writes its <c>out</c> argument, and tells whether there was a value.</summary>
+    /// <summary>Writes the <c>out</c> argument of a <c>Try…</c> method and returns whether there was a value.</summary>
     public static Value Give(MethodCall call, Value value)
     {
         (call.Values.LastOrDefault()?.Data as Output)?.Write(value);
         return value.IsOpaque ? value : !value.IsNull;
     }
 
-    /// <summary>The number, boolean or member of an enumeration that a text spells; any other value as it is.</summary>
-    public static Value Parse(Value text, SourceType? type = null) =>
-        text with
+    /// <summary>Parses a string as an enum member, integer or Boolean. Any other value is returned unchanged.</summary>
+    public static Value Parse(Value text, SourceType? type = null)
+    {
+        if (type?.EnumMember(text.Text) is { } member)
         {
-            Data =
-                type?.EnumMember(text.Text) is { } member ? member
-                : long.TryParse(text.Text, out var number) ? number
-                : bool.TryParse(text.Text, out var flag) ? flag
-                : text.Data,
+            return text with { Data = member };
+        }
+
+        if (long.TryParse(text.Text, out var number))
+        {
+            return text with { Data = number };
+        }
+
+        return text with
+        {
+            Data = bool.TryParse(text.Text, out var flag) ? flag : text.Data,
         };
+    }
 
     public Value? Create(string type, MethodCall call) =>
         type switch
@@ -77,14 +87,27 @@ internal sealed class BaseLibrary(Interpreter program, ILibrary library)
             (List<Value> list, _) => _collections.OfList(list, call),
             (Instance { Class: null } map, _) => _collections.OfDictionary(map, call),
             (_, "GetValueOrDefault") => library.Settle(receiver).Or(call[0]),
-            _ when receiver.Text is { } text => Changed(text, call) is { } changed ? program.Evaluation.Symbols.ByMarks(changed)
-            : receiver.Unknown is null && library.Settle(call[0]) is { Unknown: null, Data: not StaticName } other
-                ? Asked(text, other.Text ?? "", call)
-            : null,
-            _ => null,
+            _ => receiver.Text is { } text ? InvokeStringMethod(receiver, text, call) : null,
         };
 
-    /// <summary>Collects what is appended, and gives it as its text.</summary>
+    private Value? InvokeStringMethod(Value receiver, string text, MethodCall call)
+    {
+        if (Changed(text, call) is { } transformed)
+        {
+            return program.Evaluation.Symbols.ByMarks(transformed);
+        }
+
+        if (receiver.Unknown is null && library.Settle(call[0]) is { Unknown: null, Data: not StaticName } argument)
+        {
+            return Asked(text, argument.Text ?? "", call);
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Creates an object that emulates <c>StringBuilder</c>. Any call other than <c>Append…</c> returns the text.
+    /// </summary>
     public Value TextBuilder()
     {
         var (state, builder) = (new Instance(), Value.Null);
@@ -102,7 +125,7 @@ internal sealed class BaseLibrary(Interpreter program, ILibrary library)
     private Value Replace(string text, string old, Value by) =>
         program.Join("", program.Evaluation.Replace(text, old, program.TextOf(by).String));
 
-    /// <summary>What keeps the marks of a text.</summary>
+    /// <summary>Evaluates the string methods that preserve the placeholders of unknown values; returns null for others.</summary>
     private Value? Changed(string text, MethodCall call)
     {
         program.Evaluation.Budget.SpendOnText(text.Length);

@@ -7,14 +7,17 @@ using Writes = System.Collections.Generic.Dictionary<
 
 namespace Spof.Manifests.Aspire.CSharp;
 
-/// <summary>Where a condition is not known, both branches run from the same state, and what they leave different is not known either.</summary>
+/// <summary>
+/// Tracks writes made under unknown conditions. Both branches run from the same state, and any member that they leave with
+/// different values becomes unknown.
+/// </summary>
 internal sealed class Branches(Evaluation evaluation)
 {
     private readonly Stack<(Value Condition, long Start, Writes Before)> _open = [];
 
     public int Depth => _open.Count;
 
-    /// <summary>The unknown that decides whether the code which is evaluated now runs; null where it surely does.</summary>
+    /// <summary>Gets the unknown condition that guards the current code, or null if the code is certain to run.</summary>
     public Value? Condition => _open.TryPeek(out var branch) ? branch.Condition : null;
 
     public Value Set(Instance target, string member, Value value)
@@ -27,7 +30,7 @@ internal sealed class Branches(Evaluation evaluation)
         return target.Members[member] = value;
     }
 
-    /// <summary>What follows may not run, until <see cref="CloseTo"/>.</summary>
+    /// <summary>Marks the code that follows as conditional until <see cref="CloseTo"/> is called.</summary>
     public void Open(Value condition) => _open.Push((condition, new Instance().Born, []));
 
     public void CloseTo(int depth)
@@ -58,15 +61,22 @@ internal sealed class Branches(Evaluation evaluation)
         }
     }
 
-    /// <summary>An object that may be absent stays that object, with the doubt.</summary>
-    public Value Merge(Value condition, Value one, Value other) =>
-        (IsScalar(one), IsScalar(other)) switch
+    /// <summary>Merges the values of two branches. An object that may be absent is kept and marked as unknown.</summary>
+    public Value Merge(Value condition, Value one, Value other)
+    {
+        if (Equals(one.Data, other.Data))
         {
-            _ when Equals(one.Data, other.Data) => one.DependingOn(other.Unknown),
+            return one.DependingOn(other.Unknown);
+        }
+
+        return (IsScalar(one), IsScalar(other)) switch
+        {
             (true, true) => evaluation.Choose(condition, () => one, () => other) with { At = one.At ?? other.At },
             (false, false) => new(new OneOf(condition, one, other), one.At) { Unknown = condition.Unknown },
-            (var isOther, _) => (isOther ? other : one).DependingOn(condition.Unknown),
+            (true, false) => other.DependingOn(condition.Unknown),
+            (false, true) => one.DependingOn(condition.Unknown),
         };
+    }
 
     private static bool IsScalar(Value value) => value.IsNull || value.Text is not null;
 

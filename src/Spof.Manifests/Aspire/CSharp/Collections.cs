@@ -3,12 +3,12 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Aspire.CSharp;
 
-/// <summary>Lists, dictionaries and LINQ. Queries run at once.</summary>
+/// <summary>Emulates lists, dictionaries and LINQ. Queries are evaluated eagerly.</summary>
 internal sealed class Collections(Interpreter program)
 {
     public const string Dictionary = "Dictionary";
 
-    /// <summary>Of a dictionary its pairs; null for what is not known to be a collection.</summary>
+    /// <summary>Returns the items of a list or the key/value pairs of a dictionary, or null for any other value.</summary>
     public static List<Value>? ItemsOf(Value value) =>
         value.Data is Instance { Class: null, IsBlank: false } map
             ? [.. map.Members.Select(entry => Instance.With(("Key", entry.Key), ("Value", entry.Value)))]
@@ -23,19 +23,16 @@ internal sealed class Collections(Interpreter program)
             })
         );
 
-    /// <summary>Null for a call that is not known.</summary>
+    /// <summary>Evaluates a call on a collection. Returns null if the method is not supported.</summary>
     public Value? OfDictionary(Instance map, MethodCall call)
     {
-        var ignoresCase = map.Arguments.Any(given =>
-            (given.Data as StaticName)?.Last.EndsWith("IgnoreCase", StringComparison.Ordinal) == true
+        var ignoresCase = map.Arguments.Any(argument =>
+            (argument.Data as StaticName)?.Last.EndsWith("IgnoreCase", StringComparison.Ordinal) == true
         );
-        var key = (
-            ignoresCase
-                ? map.Members.Keys.FirstOrDefault(own => own.Equals(call[0].Text, StringComparison.OrdinalIgnoreCase))
-                : null
-        )
-            ?? call[0].Text
-            ?? "";
+        var existingKey = ignoresCase
+            ? map.Members.Keys.FirstOrDefault(name => name.Equals(call[0].Text, StringComparison.OrdinalIgnoreCase))
+            : null;
+        var key = existingKey ?? call[0].Text ?? "";
         return call.Name switch
         {
             "Add" or "TryAdd" when call.Arguments.Count > 0 => program.Branches.Set(
@@ -120,7 +117,9 @@ internal sealed class Collections(Interpreter program)
 
     private List<Value> All(Value collection) => ItemsOf(collection) ?? [program.UnknownOf(collection)];
 
-    /// <summary>An item of which that is not known stays, with the doubt.</summary>
+    /// <summary>
+    /// Removes the items whose condition is false. An item with an unknown condition is kept and marked unknown.
+    /// </summary>
     private IEnumerable<Value> Keep(List<Value> items, IEnumerable<Value> conditions) =>
         items
             .Zip(conditions.Select(program.Truth))

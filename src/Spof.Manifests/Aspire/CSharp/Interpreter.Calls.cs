@@ -11,11 +11,11 @@ internal sealed partial class Interpreter
 
     private readonly HashSet<SyntaxNode> _extending = [];
 
-    /// <summary>Calls a value that is a function; of any other, the answer is unknown.</summary>
+    /// <summary>Calls a function value. The result is unknown if the value is not a function.</summary>
     public Value Call(Value function, params Value[] arguments) =>
         Dispatch(function, new(nameof(Action.Invoke), null, [.. arguments.Select(a => ((string?)null, a))]));
 
-    /// <summary>Does something with a value, or with each of the objects that it may be.</summary>
+    /// <summary>Applies a function to a value, or to each object that the value may be, and merges the results.</summary>
     public Value OnEach(Value value, Func<Value, Value> step) =>
         value.Data is OneOf either
             ? evaluation.Nested(() =>
@@ -44,41 +44,32 @@ internal sealed partial class Interpreter
 
     private static bool IsList(ParameterSyntax parameter) => parameter.Modifiers.Any(SyntaxKind.ParamsKeyword);
 
-    /// <summary>An <c>out</c> argument is an object that takes the value.</summary>
-    private MethodCall CallOf(string name, SyntaxNode at, BaseArgumentListSyntax? arguments, Scope scope) =>
-        new(
-            name,
-            ProgramSource.At(at),
-            [
-                .. (arguments?.Arguments ?? default).Select(argument =>
-                    (
-                        argument.NameColon?.Name.Identifier.ValueText,
-                        argument.RefKindKeyword.Text is "out" or "ref"
-                            ? new(
-                                new Output(
-                                    Evaluate(
-                                        argument.Expression is DeclarationExpressionSyntax ? null : argument.Expression,
-                                        scope
-                                    ),
-                                    value => Assign(argument.Expression, value, scope)
-                                )
-                            )
-                            : Evaluate(argument.Expression, scope)
-                    )
-                ),
-            ]
-        )
+    /// <summary>Evaluates the arguments and type arguments of a call.</summary>
+    private MethodCall CallOf(string name, SyntaxNode at, BaseArgumentListSyntax? arguments, Scope scope)
+    {
+        var evaluatedArguments = (arguments?.Arguments ?? default).Select(argument =>
+            (argument.NameColon?.Name.Identifier.ValueText, EvaluateArgument(argument, scope))
+        );
+        var typeArguments = ((at as GenericNameSyntax)?.TypeArgumentList.Arguments ?? default).Select(type =>
+            TypeOf(type, scope) with
+            {
+                Declared = TypeOf(ItemTypeOf(type) ?? type, scope).Declared,
+            }
+        );
+        return new(name, ProgramSource.At(at), [.. evaluatedArguments]) { TypeArguments = [.. typeArguments] };
+    }
+
+    /// <summary>Evaluates an argument. An <c>out</c> or <c>ref</c> argument becomes an <see cref="Output"/>.</summary>
+    private Value EvaluateArgument(ArgumentSyntax argument, Scope scope)
+    {
+        if (argument.RefKindKeyword.Text is not ("out" or "ref"))
         {
-            TypeArguments =
-            [
-                .. ((at as GenericNameSyntax)?.TypeArgumentList.Arguments ?? default).Select(type =>
-                    TypeOf(type, scope) with
-                    {
-                        Declared = TypeOf(ItemTypeOf(type) ?? type, scope).Declared,
-                    }
-                ),
-            ],
-        };
+            return Evaluate(argument.Expression, scope);
+        }
+
+        var initialValue = Evaluate(argument.Expression is DeclarationExpressionSyntax ? null : argument.Expression, scope);
+        return new(new Output(initialValue, value => Assign(argument.Expression, value, scope)));
+    }
 
     private Value Invoke(InvocationExpressionSyntax written, Scope scope)
     {
@@ -116,22 +107,12 @@ internal sealed partial class Interpreter
         {
             evaluation.Budget.Spend(StepsOfCall);
             var type = (one.Data as StaticName)?.Declared ?? (one.Data as Instance)?.Class;
-            if (
-                type
-                    ?.Named(call.Name)
-                    .Where(m => m is MethodDeclarationSyntax && BodyOf(m) is not null && Accepts(m, call))
-                    .MaxBy(m =>
-                        ParametersOf(m)
-                            .Zip(call.Values)
-                            .Count(pair => ProgramSource.NameOf(pair.First.Type) == (pair.Second.Data as Instance)?.Type)
-                    ) is
-                { } method
-            )
+            if (FindBestOverload(type, call) is { } method)
             {
                 return Run(new(method, new(null) { This = one.Data as Instance, Owner = source.OwnerOf(method) }), call);
             }
 
-            return one.Data switch
+            var result = one.Data switch
             {
                 Function function => Run(function, call),
                 StaticName name => library.InvokeStatic(name.Last, call)
@@ -139,8 +120,20 @@ internal sealed partial class Interpreter
                 _ => Extended(one, call)
                     ?? (one.Data as Instance)?.Invoke(call)
                     ?? new BaseLibrary(this, library).Invoke(one, call),
-            } ?? Miss(one, call);
+            };
+            return result ?? Miss(one, call);
         });
+
+    /// <summary>Returns the applicable method with the most exact parameter type matches, or null if there is none.</summary>
+    private SyntaxNode? FindBestOverload(SourceType? type, MethodCall call) =>
+        type
+            ?.Named(call.Name)
+            .Where(member => member is MethodDeclarationSyntax && BodyOf(member) is not null && Accepts(member, call))
+            .MaxBy(method =>
+                ParametersOf(method)
+                    .Zip(call.Values)
+                    .Count(pair => ProgramSource.NameOf(pair.First.Type) == (pair.Second.Data as Instance)?.Type)
+            );
 
     private Value Miss(Value receiver, MethodCall call)
     {
@@ -158,52 +151,52 @@ internal sealed partial class Interpreter
         return unknown;
     }
 
-    /// <summary>By an extension member of the source. One that calls its own name means another overload.</summary>
+    /// <summary>
+    /// Invokes a matching extension member declared in source, or returns null if there is none. A member that calls its own name
+    /// is assumed to call another overload.
+    /// </summary>
     private Value? Extended(Value receiver, MethodCall call)
     {
         foreach (var member in source.MembersOf(null, call.Name).Where(m => m is PropertyDeclarationSyntax == call.IsRead))
         {
-            var self = ProgramSource.ReceiverOf(member)!;
-            var whole =
+            var receiverParameter = ProgramSource.ReceiverOf(member)!;
+            var fullCall =
                 member.Parent is ExtensionBlockDeclarationSyntax
                     ? call
                     : call with
                     {
                         Arguments = [(null, receiver), .. call.Arguments],
                     };
-            if (Fits(receiver, self.Type) && Accepts(member, whole) && _extending.Add(member))
+            if (Fits(receiver, receiverParameter.Type) && Accepts(member, fullCall) && _extending.Add(member))
             {
-                var answer = Run(
-                    new(
-                        member,
-                        new(null) { Owner = source.OwnerOf(member), Members = { [self.Identifier.ValueText] = receiver } }
-                    ),
-                    whole
-                );
+                var scope = new Scope(null)
+                {
+                    Owner = source.OwnerOf(member),
+                    Members = { [receiverParameter.Identifier.ValueText] = receiver },
+                };
+                var result = Run(new(member, scope), fullCall);
                 _extending.Remove(member);
-                return answer;
+                return result;
             }
         }
 
         return null;
     }
 
-    private bool Accepts(SyntaxNode function, MethodCall call) =>
-        ParametersOf(function) is var parameters
-        && (call.Arguments.Count <= parameters.Count || parameters.Any(IsList))
-        && call.Arguments.All(a => a.Name is null || parameters.Any(p => p.Identifier.ValueText == a.Name))
-        && parameters
-            .Index()
-            .All(p =>
-                IsList(p.Item)
-                || (
-                    call.Find(p.Index, p.Item.Identifier.ValueText) is { } given
-                        ? Fits(given, p.Item.Type)
-                        : p.Item.Default is not null
-                )
-            );
+    private bool Accepts(SyntaxNode function, MethodCall call)
+    {
+        var parameters = ParametersOf(function);
+        return (call.Arguments.Count <= parameters.Count || parameters.Any(IsList))
+            && call.Arguments.All(a => a.Name is null || parameters.Any(p => p.Identifier.ValueText == a.Name))
+            && parameters.Index().All(p => IsList(p.Item) || CanBindParameter(p.Item, p.Index));
 
-    /// <summary>False only where a value cannot be of a type as it is written.</summary>
+        bool CanBindParameter(ParameterSyntax parameter, int index) =>
+            call.Find(index, parameter.Identifier.ValueText) is { } argument
+                ? Fits(argument, parameter.Type)
+                : parameter.Default is not null;
+    }
+
+    /// <summary>Returns false only if the value certainly cannot have the specified type.</summary>
     private bool Fits(Value value, TypeSyntax? type) =>
         (value.Data, ProgramSource.NameOf(type)) switch
         {
@@ -271,5 +264,5 @@ internal sealed partial class Interpreter
     }
 }
 
-/// <summary>An <c>out</c> or <c>ref</c> argument.</summary>
+/// <summary>Represents an <c>out</c> or <c>ref</c> argument.</summary>
 internal sealed record Output(Value Before, Action<Value> Write);

@@ -8,23 +8,23 @@ namespace Spof.Manifests.Aspire.CSharp;
 
 internal sealed partial class Interpreter
 {
-    /// <summary>The variable that holds what stands before <c>?.</c>.</summary>
+    /// <summary>The name of the hidden variable that holds the receiver of <c>?.</c>.</summary>
     private const string Tested = "<tested>";
 
-    /// <summary>A boolean, or an unknown.</summary>
+    /// <summary>Converts a value to a Boolean, or to an unknown if it cannot be determined.</summary>
     public Value Truth(Value value) =>
         library.Settle(value) is var settled && settled is { Unknown: null, Data: bool or null }
             ? settled.Or(false)
             : UnknownOf(value);
 
-    /// <summary>What is computed from a value that is not known.</summary>
+    /// <summary>Creates the unknown result of a computation on a value that cannot be evaluated.</summary>
     public Value UnknownOf(Value value) =>
         Unknown(
             value.Unknown?.Reason
                 ?? (value.Data is StaticName name ? $"'{name.Last}' is not in the scanned files" : "it is computed by a library")
         );
 
-    /// <summary>A value as it stands in a text, with a mark for what is not known.</summary>
+    /// <summary>Converts a value to a string in which each unknown part is a placeholder character.</summary>
     public Value TextOf(Value value) =>
         evaluation.Nested(() =>
             value.Data switch
@@ -53,15 +53,11 @@ internal sealed partial class Interpreter
         {
             { Unknown: not null } or { Data: StaticName } => UnknownOf(value),
             { Data: Instance instance } => instance.IsA(type) is { } known ? known : UnknownOf(value),
-            { Data: var data } => (data, type)
-                is
-                    (string, "string")
-                    or
-                    (long, "int" or "long")
-                    or
-                    (bool, "bool")
-                    or
-                    (List<Value>, not "string"),
+            { Data: string } => type == "string",
+            { Data: long } => type is "int" or "long",
+            { Data: bool } => type == "bool",
+            { Data: List<Value> } => type != "string",
+            _ => false,
         };
 
     private Value Truth(ExpressionSyntax condition, Scope scope) => Truth(Evaluate(condition, scope));
@@ -75,13 +71,7 @@ internal sealed partial class Interpreter
             LiteralExpressionSyntax literal => new(DataOf(literal), ProgramSource.At(literal)),
             InterpolatedStringExpressionSyntax text => Join(
                 "",
-                text.Contents.Select(part =>
-                    part is InterpolationSyntax hole
-                        ? Evaluate(hole.Expression, scope)
-                        : ((InterpolatedStringTextSyntax)part)
-                            .TextToken.ValueText.Replace("{{", "{", StringComparison.Ordinal)
-                            .Replace("}}", "}", StringComparison.Ordinal)
-                )
+                text.Contents.Select(part => EvaluateInterpolatedPart(part, scope))
             ),
             SimpleNameSyntax name => Lookup(name.Identifier.ValueText, scope) ?? new(TypeOf(name, scope)),
             TypeSyntax type => new(TypeOf(type, scope)),
@@ -92,10 +82,7 @@ internal sealed partial class Interpreter
                 Lookup(Tested, scope) ?? Value.Null,
                 binding.Name.Identifier.ValueText
             ),
-            ConditionalAccessExpressionSyntax access => library.Settle(Evaluate(access.Expression, scope))
-                is { IsNull: false } tested
-                ? Evaluate(access.WhenNotNull, new(scope) { Members = { [Tested] = tested } })
-                : Value.Null,
+            ConditionalAccessExpressionSyntax access => EvaluateConditionalAccess(access, scope),
             ElementAccessExpressionSyntax access => Dispatch(
                 Evaluate(access.Expression, scope),
                 CallOf(MethodCall.Indexer, access, access.ArgumentList, scope)
@@ -143,6 +130,23 @@ internal sealed partial class Interpreter
             _ => Create(expression, scope),
         };
 
+    private Value EvaluateInterpolatedPart(InterpolatedStringContentSyntax part, Scope scope)
+    {
+        if (part is InterpolationSyntax interpolation)
+        {
+            return Evaluate(interpolation.Expression, scope);
+        }
+
+        var text = ((InterpolatedStringTextSyntax)part).TextToken.ValueText;
+        return text.Replace("{{", "{", StringComparison.Ordinal).Replace("}}", "}", StringComparison.Ordinal);
+    }
+
+    private Value EvaluateConditionalAccess(ConditionalAccessExpressionSyntax access, Scope scope)
+    {
+        var receiver = library.Settle(Evaluate(access.Expression, scope));
+        return receiver.IsNull ? Value.Null : Evaluate(access.WhenNotNull, new(scope) { Members = { [Tested] = receiver } });
+    }
+
     private static object? DataOf(LiteralExpressionSyntax literal) =>
         literal.Token.Value switch
         {
@@ -152,11 +156,11 @@ internal sealed partial class Interpreter
             var other => other,
         };
 
-    private StaticName TypeOf(SyntaxNode? type, Scope scope) =>
-        source.Unaliased(ProgramSource.NameOf(type)) switch
-        {
-            var name => scope.Holding(name)?[name].Data as StaticName ?? new(name, source.TypeNamed(name, scope.Owner)),
-        };
+    private StaticName TypeOf(SyntaxNode? type, Scope scope)
+    {
+        var name = source.Unaliased(ProgramSource.NameOf(type));
+        return scope.Holding(name)?[name].Data as StaticName ?? new(name, source.TypeNamed(name, scope.Owner));
+    }
 
     private Value Operate(string sign, Value left, Func<Value> right) =>
         sign switch
@@ -208,7 +212,7 @@ internal sealed partial class Interpreter
             scope
         );
 
-    /// <summary>Writes a variable, a member, an entry, or the parts of a tuple.</summary>
+    /// <summary>Assigns a value to a variable, a member, an indexer or the elements of a tuple.</summary>
     private Value Assign(SyntaxNode? target, Value value, Scope scope)
     {
         switch (target)
@@ -286,38 +290,32 @@ internal sealed partial class Interpreter
                     Matches(value, both.Left, scope),
                     () => Matches(value, both.Right, scope)
                 ),
-                RecursivePatternSyntax shape => evaluation.Decide(
-                    false,
-                    (shape.PropertyPatternClause?.Subpatterns ?? shape.PositionalPatternClause?.Subpatterns ?? default)
-                        .Select(
-                            (part, index) =>
-                                Matches(
-                                    part.ExpressionColon?.Expression.ToString().Split('.').Aggregate(value, Member)
-                                        ?? PartOf(value, index),
-                                    part.Pattern,
-                                    scope
-                                )
-                        )
-                        .Prepend(
-                            shape.Type is null
-                                ? evaluation.Not(AreEqual(value, Value.Null))
-                                : IsA(value, TypeOf(shape.Type, scope).Last)
-                        )
-                ),
+                RecursivePatternSyntax recursive => MatchRecursivePattern(value, recursive, scope),
                 _ => UnknownOf(value),
             };
         });
 
-    /// <summary>The parser cannot tell the name of a type from that of a constant.</summary>
-    private Value IsConstantOrType(Value value, ExpressionSyntax written, Scope scope) =>
-        (
-            written is QualifiedNameSyntax name
-                ? Member(Evaluate(name.Left, scope), name.Right.Identifier.ValueText)
-                : Evaluate(written, scope)
-        )
-            is var other
-        && other.Data is StaticName type
-        && value.Data is not StaticName
-            ? IsA(value, type.Last)
-            : AreEqual(value, other);
+    private Value MatchRecursivePattern(Value value, RecursivePatternSyntax pattern, Scope scope)
+    {
+        var typeMatch = pattern.Type is null
+            ? evaluation.Not(AreEqual(value, Value.Null))
+            : IsA(value, TypeOf(pattern.Type, scope).Last);
+        var subpatterns = pattern.PropertyPatternClause?.Subpatterns ?? pattern.PositionalPatternClause?.Subpatterns ?? default;
+        return evaluation.Decide(false, subpatterns.Select(MatchSubpattern).Prepend(typeMatch));
+
+        Value MatchSubpattern(SubpatternSyntax subpattern, int index)
+        {
+            var memberPath = subpattern.ExpressionColon?.Expression.ToString().Split('.');
+            return Matches(memberPath?.Aggregate(value, Member) ?? PartOf(value, index), subpattern.Pattern, scope);
+        }
+    }
+
+    /// <summary>Matches a value against a name that the parser cannot classify as either a type or a constant.</summary>
+    private Value IsConstantOrType(Value value, ExpressionSyntax written, Scope scope)
+    {
+        var other = written is QualifiedNameSyntax name
+            ? Member(Evaluate(name.Left, scope), name.Right.Identifier.ValueText)
+            : Evaluate(written, scope);
+        return other.Data is StaticName type && value.Data is not StaticName ? IsA(value, type.Last) : AreEqual(value, other);
+    }
 }

@@ -11,7 +11,7 @@ internal sealed partial class Interpreter
 {
     private readonly Dictionary<SourceType, Instance> _statics = [];
 
-    /// <summary>A field or property.</summary>
+    /// <summary>Returns the value of a field or property.</summary>
     public Value Member(Value target, string name) => OnEach(target, one => one.Data switch
             {
                 StaticName { Declared: { } type } => OfType(type, StaticsOf(type), name)
@@ -26,17 +26,20 @@ internal sealed partial class Interpreter
                     ?? (one.Data is Instance { Class: null } open ? new(open.Part(name)) : UnknownOf(one)),
             });
 
-    /// <summary>The type that a property of a class in the source is declared with; of a collection that of its items.</summary>
-    public SourceType? TypeOfProperty(SourceType? owner, string name) =>
-        (owner?.Named(name).FirstOrDefault() as PropertyDeclarationSyntax)
-            ?.Type.DescendantNodesAndSelf()
-            .OfType<IdentifierNameSyntax>()
-            .LastOrDefault()
-            is { } written
-            ? source.TypeNamed(written.Identifier.ValueText, owner)
-            : null;
+    /// <summary>
+    /// Returns the declared type of a property, or the element type of a collection property. Returns null if that type is not
+    /// declared in source.
+    /// </summary>
+    public SourceType? TypeOfProperty(SourceType? owner, string name)
+    {
+        var property = owner?.Named(name).FirstOrDefault() as PropertyDeclarationSyntax;
+        var typeName = property?.Type.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().LastOrDefault();
+        return typeName is null ? null : source.TypeNamed(typeName.Identifier.ValueText, owner);
+    }
 
-    /// <summary>The type that a <c>new()</c> or a collection stands for, as far as the code around it writes one.</summary>
+    /// <summary>
+    /// Returns the target type of a <c>new()</c> or collection expression, if the surrounding code specifies it.
+    /// </summary>
     private static TypeSyntax? TargetTypeOf(SyntaxNode? node) =>
         node?.Parent switch
         {
@@ -65,7 +68,7 @@ internal sealed partial class Interpreter
 
     private Instance StaticsOf(SourceType type) => _statics.GetOrAdd(type, _ => new());
 
-    /// <summary>Null for a name that is no variable and no member.</summary>
+    /// <summary>Returns the value of the variable or member with the specified name, or null if there is none.</summary>
     private Value? Lookup(string name, Scope scope) =>
         scope.Holding(name)?[name]
         ?? (scope.This is { } self ? OfType(self.Class, self, name) : null)
@@ -84,7 +87,7 @@ internal sealed partial class Interpreter
         }
     }
 
-    /// <summary>A member gets its first value when it is first read.</summary>
+    /// <summary>Returns the value of a member declared in source, or null. Its initializer runs on the first read.</summary>
     private Value? OfType(SourceType? type, Instance holder, string name)
     {
         if (holder.Members.TryGetValue(name, out var kept) || type?.Named(name).FirstOrDefault() is not { } member)
@@ -151,28 +154,23 @@ internal sealed partial class Interpreter
             ),
         };
 
-    /// <summary>As the declared type names it, else the tuple, else the first one of its array.</summary>
-    private static string NameInTuple(TupleExpressionSyntax tuple, int index) =>
-        (
-            TargetTypeOf(tuple)
-                ?.DescendantNodesAndSelf()
-                .OfType<TupleTypeSyntax>()
-                .FirstOrDefault()
-                ?.Elements.ElementAtOrDefault(index)
-                ?.Identifier.ValueText
-            ?? ProgramSource.NameOf(
-                tuple
-                    .Parent!.ChildNodes()
-                    .OfType<TupleExpressionSyntax>()
-                    .First()
-                    .Arguments.ElementAtOrDefault(index)
-                    ?.NameColon?.Name
-                    ?? tuple.Arguments[index].Expression
-            )
-        )
-            is { Length: > 0 } name
-            ? name
-            : $"Item{index + 1}";
+    /// <summary>
+    /// Returns the name of a tuple element from the target type, else from the first tuple in the same list, else from the
+    /// element's expression.
+    /// </summary>
+    private static string NameInTuple(TupleExpressionSyntax tuple, int index)
+    {
+        var targetType = TargetTypeOf(tuple)?.DescendantNodesAndSelf().OfType<TupleTypeSyntax>().FirstOrDefault();
+        var name = targetType?.Elements.ElementAtOrDefault(index)?.Identifier.ValueText;
+        if (name is null)
+        {
+            var firstTuple = tuple.Parent!.ChildNodes().OfType<TupleExpressionSyntax>().First();
+            var explicitName = firstTuple.Arguments.ElementAtOrDefault(index)?.NameColon?.Name;
+            name = ProgramSource.NameOf(explicitName ?? tuple.Arguments[index].Expression);
+        }
+
+        return name is { Length: > 0 } ? name : $"Item{index + 1}";
+    }
 
     private Value ListOf(IEnumerable<Value> items) => new Collections(this).ListOf(items);
 
@@ -188,33 +186,25 @@ internal sealed partial class Interpreter
         return new(made, call.At);
     }
 
-    /// <summary>The parameters of a primary constructor are kept as members.</summary>
+    /// <summary>Runs the matching constructor and its base constructors. Primary constructor parameters become members.</summary>
     private void Construct(Instance made, SourceType? type, MethodCall call) =>
         evaluation.Nested(() =>
         {
-            var around = new Scope(null) { This = made, Owner = type };
-            if (
-                type
-                    ?.Members.OfType<ConstructorDeclarationSyntax>()
-                    .Concat<SyntaxNode>(type.Parts)
-                    .FirstOrDefault(c => Accepts(c, call))
-                is not { } constructor
-            )
+            var typeScope = new Scope(null) { This = made, Owner = type };
+            var constructors = type?.Members.OfType<ConstructorDeclarationSyntax>().Concat<SyntaxNode>(type.Parts);
+            if (constructors?.FirstOrDefault(c => Accepts(c, call)) is not { } constructor)
             {
                 return Value.Null;
             }
 
-            var scope = Bind(new(constructor, around), call);
-            var before = (constructor as ConstructorDeclarationSyntax)?.Initializer;
-            var handed = before?.ArgumentList
-                ?? (
-                    (constructor as TypeDeclarationSyntax)?.BaseList?.Types.FirstOrDefault() as PrimaryConstructorBaseTypeSyntax
-                )?.ArgumentList;
-            Construct(
-                made,
-                before.IsKind(SyntaxKind.ThisConstructorInitializer) ? type : type.Lineage.ElementAtOrDefault(1),
-                CallOf("new", constructor, handed, scope)
-            );
+            var scope = Bind(new(constructor, typeScope), call);
+            var initializer = (constructor as ConstructorDeclarationSyntax)?.Initializer;
+            var baseType = (constructor as TypeDeclarationSyntax)?.BaseList?.Types.FirstOrDefault();
+            var chainedArguments = initializer?.ArgumentList ?? (baseType as PrimaryConstructorBaseTypeSyntax)?.ArgumentList;
+            var chainedType = initializer.IsKind(SyntaxKind.ThisConstructorInitializer)
+                ? type
+                : type!.Lineage.ElementAtOrDefault(1);
+            Construct(made, chainedType, CallOf("new", constructor, chainedArguments, scope));
             return constructor is ConstructorDeclarationSyntax
                 ? RunBody(constructor, scope)
                 : made.Fill(scope.Members.Select(m => (m.Key, m.Value)));

@@ -6,15 +6,15 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Aspire.CSharp;
 
 /// <summary>
-/// Evaluates C# from its syntax, with unknowns. Nothing of it is compiled or run, so it reaches no file, process or network. A <c>throw</c> is passed over: what
-/// is asked about is a run that succeeds.
+/// Evaluates C# from its syntax tree, with support for unknown values. The code is never compiled or run, so it cannot access
+/// files, processes or the network. <c>throw</c> statements are skipped because only a successful run is of interest.
 /// </summary>
-/// <param name="source">The program.</param>
-/// <param name="evaluation">Its limits and unknowns.</param>
-/// <param name="library">What the program is written against.</param>
+/// <param name="source">The program to evaluate.</param>
+/// <param name="evaluation">The budget and unknown values of the evaluation.</param>
+/// <param name="library">The emulator of the library that the program calls.</param>
 internal sealed partial class Interpreter(ProgramSource source, Evaluation evaluation, ILibrary library)
 {
-    /// <summary>The variables in which a function keeps what it returns or yields; no program can name them.</summary>
+    /// <summary>The name of the hidden variable that holds a function's return values. It is not a valid identifier.</summary>
     private const string Result = "<result>";
     private const string Yielded = "<yielded>";
     private const int StepsOfStatement = 20;
@@ -32,7 +32,7 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
     public Evaluation Evaluation => evaluation;
 
     /// <summary>Evaluates the entry point, without arguments.</summary>
-    /// <exception cref="EvaluationException">There is none, or a limit is reached.</exception>
+    /// <exception cref="EvaluationException">There is no entry point, or a limit is exceeded.</exception>
     public void Run()
     {
         var entry = source.EntryPoint ?? throw new EvaluationException("its program is not in the scanned files");
@@ -44,7 +44,7 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
         Call(new(new Function(entry, scope)), scope["args"]);
     }
 
-    /// <summary>A value that nothing else equals.</summary>
+    /// <summary>Creates an unknown value that is distinct from every other value.</summary>
     public Value Unknown(string reason) => evaluation.Symbols.Unknown($"{new Instance().Born}", reason);
 
     private Flow Execute(IEnumerable<StatementSyntax> statements, Scope scope)
@@ -129,7 +129,7 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
             )
         );
 
-    /// <summary>A function returns a second time only where it is not known whether it did the first.</summary>
+    /// <summary>Records a return value. It is merged with an earlier one that was returned under an unknown condition.</summary>
     private void Return(Value value, Scope scope)
     {
         var earlier = scope.Holding(Result)![Result].Items;
@@ -140,7 +140,7 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
         );
     }
 
-    /// <summary>Where only one branch leaves, what follows may not run.</summary>
+    /// <summary>Executes a two-way branch. If only one side exits early, the code that follows becomes conditional.</summary>
     private Flow Choose(Value condition, Func<Flow> then, Func<Flow> otherwise)
     {
         var (flows, mayLeave) = (new HashSet<Flow>(), false);
@@ -161,26 +161,29 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
         }
     }
 
-    private Flow Switch(Value value, SwitchSectionSyntax[] sections, Scope scope) =>
-        sections is not [var first, .. var rest]
-            ? Flow.Next
-            : Choose(
-                evaluation.Decide(
-                    true,
-                    first.Labels.Select(label =>
-                        label switch
-                        {
-                            CaseSwitchLabelSyntax constant => AreEqual(value, Evaluate(constant.Value, scope)),
-                            CasePatternSwitchLabelSyntax pattern => Matches(value, pattern.Pattern, pattern.WhenClause, scope),
-                            _ => true,
-                        }
-                    )
-                ),
-                () => Execute(first.Statements, scope) is var flow and not Flow.Break ? flow : Flow.Next,
-                () => (Flow)evaluation.Nested(() => new(Switch(value, rest, scope))).Data!
-            );
+    private Flow Switch(Value value, SwitchSectionSyntax[] sections, Scope scope)
+    {
+        if (sections is not [var first, .. var rest])
+        {
+            return Flow.Next;
+        }
 
-    /// <summary>A round of which nobody knows whether it takes place is the last.</summary>
+        return Choose(
+            evaluation.Decide(true, first.Labels.Select(MatchLabel)),
+            () => Execute(first.Statements, scope) is var flow and not Flow.Break ? flow : Flow.Next,
+            () => (Flow)evaluation.Nested(() => new(Switch(value, rest, scope))).Data!
+        );
+
+        Value MatchLabel(SwitchLabelSyntax label) =>
+            label switch
+            {
+                CaseSwitchLabelSyntax constant => AreEqual(value, Evaluate(constant.Value, scope)),
+                CasePatternSwitchLabelSyntax pattern => Matches(value, pattern.Pattern, pattern.WhenClause, scope),
+                _ => true,
+            };
+    }
+
+    /// <summary>Executes a loop. It ends after the first iteration whose condition is unknown.</summary>
     private Flow Loop(StatementSyntax body, IEnumerable<(Value Runs, Scope Scope)> rounds)
     {
         var depth = Branches.Depth;
@@ -218,23 +221,28 @@ internal sealed partial class Interpreter(ProgramSource source, Evaluation evalu
         foreach (var item in items?.ToList() ?? [UnknownOf(all)])
         {
             var scope = new Scope(around);
-            _ = loop is ForEachStatementSyntax plain
-                ? scope.Fill((plain.Identifier.ValueText, item))
-                : Assign(((ForEachVariableStatementSyntax)loop).Variable, item, scope);
+            if (loop is ForEachStatementSyntax simpleLoop)
+            {
+                scope.Fill((simpleLoop.Identifier.ValueText, item));
+            }
+            else
+            {
+                Assign(((ForEachVariableStatementSyntax)loop).Variable, item, scope);
+            }
             yield return (items is null ? item : true, scope);
         }
     }
 }
 
-/// <summary>What a program is written against, beside the base library.</summary>
+/// <summary>Emulates the libraries that an interpreted program calls, other than the base class library.</summary>
 internal interface ILibrary
 {
-    /// <summary>The answer of a static method; null for one that is not known.</summary>
+    /// <summary>Returns the result of a static method, or null if the method is not supported.</summary>
     Value? InvokeStatic(string type, MethodCall call);
 
-    /// <summary>Is told of each call that nothing answers.</summary>
+    /// <summary>Handles a call that could not be evaluated.</summary>
     void Miss(Value receiver, MethodCall call);
 
-    /// <summary>Null for a setting that nobody sets, which is noted; any other value as it is.</summary>
+    /// <summary>Records an unset configuration setting and returns a null value for it. Other values are unchanged.</summary>
     Value Settle(Value value);
 }

@@ -8,19 +8,19 @@ using Spof.Text;
 
 namespace Spof.Manifests.Aspire.CSharp;
 
-/// <summary>A type of the source, with all its parts.</summary>
+/// <summary>Represents a type declared in the interpreted source, including all its partial declarations.</summary>
 internal sealed class SourceType(ProgramSource source, string name, SourceType? outer)
 {
     private const int MostBases = 10;
 
     public string Name => name;
 
-    /// <summary>The type that it is nested in.</summary>
+    /// <summary>Gets the type that this type is nested in, or null for a top-level type.</summary>
     public SourceType? Outer => outer;
 
     public List<BaseTypeDeclarationSyntax> Parts { get; } = [];
 
-    /// <summary>Itself and what it extends in the source, nearest first.</summary>
+    /// <summary>Gets this type and its base types that are declared in source, nearest first.</summary>
     public IEnumerable<SourceType> Lineage
     {
         get
@@ -44,18 +44,20 @@ internal sealed class SourceType(ProgramSource source, string name, SourceType? 
     private IEnumerable<string> OwnBaseNames =>
         Parts.SelectMany(part => part.BaseList?.Types ?? default).Select(written => ProgramSource.NameOf(written.Type));
 
-    /// <summary>Of an enumeration: the member that a text spells in any case; else null.</summary>
+    /// <summary>Returns the name of the enum member that matches the text, ignoring case, or null if there is none.</summary>
     public string? EnumMember(string? text) =>
         Parts
             .OfType<EnumDeclarationSyntax>()
             .SelectMany(part => part.Members, (_, member) => member.Identifier.ValueText)
             .FirstOrDefault(member => member.Equals(text, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Methods, properties, variables of fields and members of an enumeration, the inherited ones too.</summary>
+    /// <summary>Returns the methods, properties, fields and enum members with a name, including inherited ones.</summary>
     public IEnumerable<SyntaxNode> Named(string member) => Lineage.SelectMany(type => source.MembersOf(type, member));
 }
 
-/// <summary>The C# of a program, by names. Nothing is bound, and a file of a library is parsed only when a type of it is asked for.</summary>
+/// <summary>
+/// Indexes the C# syntax of a program by name, without binding. A library file is parsed only when one of its types is requested.
+/// </summary>
 internal sealed partial class ProgramSource
 {
     private readonly CSharpParseOptions _options;
@@ -66,9 +68,9 @@ internal sealed partial class ProgramSource
     private readonly Dictionary<SyntaxNode, SourceType> _owners = [];
     private readonly List<UsingDirectiveSyntax> _usings = [];
 
-    /// <param name="own">Files that may hold the entry point or extension methods.</param>
-    /// <param name="libraries">All others.</param>
-    /// <param name="symbols">What is defined for the preprocessor.</param>
+    /// <param name="own">The files that may contain the entry point or extension methods.</param>
+    /// <param name="libraries">All other source files.</param>
+    /// <param name="symbols">The defined preprocessor symbols.</param>
     public ProgramSource(IEnumerable<ManifestFile> own, IEnumerable<ManifestFile> libraries, IEnumerable<string> symbols)
     {
         _options = new CSharpParseOptions(
@@ -82,22 +84,22 @@ internal sealed partial class ProgramSource
         own.ToList().ForEach(Parse);
     }
 
-    /// <summary>The file with top-level statements, else the method <c>Main</c>; null where there is neither.</summary>
+    /// <summary>Gets the file with top-level statements, else the <c>Main</c> method, or null if there is neither.</summary>
     public SyntaxNode? EntryPoint { get; private set; }
 
-    /// <summary>The types of the files that are parsed so far.</summary>
+    /// <summary>Gets the types declared in the files parsed so far.</summary>
     public IReadOnlyList<SourceType> Types => [.. _types.Values.SelectMany(named => named)];
 
-    /// <summary>The first place in each file that is no valid C#.</summary>
+    /// <summary>Gets the position of the first syntax error in each file that has one.</summary>
     public List<SourcePosition> Errors { get; } = [];
 
-    /// <summary>The types of <c>using static</c>.</summary>
+    /// <summary>Gets the types imported by <c>using static</c> directives.</summary>
     public IEnumerable<SourceType> Imported =>
         _usings.FindAll(u => u.Alias is null).Select(u => TypeNamed(NameOf(u.NamespaceOrType), null)).OfType<SourceType>();
 
     public static SourcePosition At(SyntaxNode node) => At(node.GetLocation());
 
-    /// <summary>The last part of the name of a type, without type arguments; "[]" for an array.</summary>
+    /// <summary>Returns the last segment of a type name without type arguments, or "[]" for an array.</summary>
     public static string NameOf(SyntaxNode? type) =>
         type switch
         {
@@ -111,19 +113,21 @@ internal sealed partial class ProgramSource
             _ => "",
         };
 
-    /// <summary>The parameter of an extension member that takes what it is called on; null for all other code.</summary>
+    /// <summary>Returns the receiver parameter of an extension member, or null for any other member.</summary>
     public static ParameterSyntax? ReceiverOf(SyntaxNode member) =>
-        member.Parent is ExtensionBlockDeclarationSyntax block ? block.ParameterList?.Parameters.FirstOrDefault()
-        : member is MethodDeclarationSyntax { ParameterList.Parameters: [var first, ..] }
-        && first.Modifiers.Any(SyntaxKind.ThisKeyword)
-            ? first
-        : null;
+        member switch
+        {
+            { Parent: ExtensionBlockDeclarationSyntax block } => block.ParameterList?.Parameters.FirstOrDefault(),
+            MethodDeclarationSyntax { ParameterList.Parameters: [var first, ..] }
+                when first.Modifiers.Any(SyntaxKind.ThisKeyword) => first,
+            _ => null,
+        };
 
-    /// <summary>The name that an alias stands for; any other as it is.</summary>
+    /// <summary>Returns the target of a <c>using</c> alias, or the name itself if it is not an alias.</summary>
     public string Unaliased(string name) =>
         _usings.Find(u => u.Alias?.Name.Identifier.ValueText == name) is { } alias ? NameOf(alias.NamespaceOrType) : name;
 
-    /// <summary>The type as code in another one sees it. Namespaces are not told apart.</summary>
+    /// <summary>Returns the type that a name refers to within another type, or null. Namespaces are ignored.</summary>
     public SourceType? TypeNamed(string name, SourceType? from)
     {
         _declaring[name].ToList().ForEach(Parse);
@@ -131,16 +135,16 @@ internal sealed partial class ProgramSource
             ?? (from is null ? null : TypeNamed(name, from.Outer));
     }
 
-    /// <summary>Without a type, the extension members.</summary>
+    /// <summary>Returns a type's members with the specified name, or the extension members if the type is null.</summary>
     public List<SyntaxNode> MembersOf(SourceType? type, string name) => [.. _members.GetValueOrDefault((type, name), [])];
 
     public SourceType? OwnerOf(SyntaxNode member) => _owners.GetValueOrDefault(member);
 
-    private static SourcePosition At(Location place) =>
-        place.GetLineSpan() switch
-        {
-            var span => new(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1),
-        };
+    private static SourcePosition At(Location location)
+    {
+        var span = location.GetLineSpan();
+        return new(span.Path, span.StartLinePosition.Line + 1, span.StartLinePosition.Character + 1);
+    }
 
     [GeneratedRegex(@"(?:class|record|struct|enum) +([A-Z]\w*)")]
     private static partial Regex TypeHead();

@@ -6,11 +6,15 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.Arm;
 
-/// <summary>The functions of the Azure Resource Manager that ask nothing of the deployment. Hashes such as <c>uniqueString</c> are unknown, and the same for the same arguments.</summary>
+/// <summary>
+/// Implements the ARM template functions that do not depend on the deployment. Hashes such as <c>uniqueString</c> yield an
+/// unknown value that is the same for the same arguments.
+/// </summary>
 internal sealed partial class ArmFunctions(Evaluation evaluation)
 {
     private const int MaxRange = 10_000;
 
+    /// <summary>The functions that do not inspect the items of their list and object arguments.</summary>
     private static readonly HashSet<string> Shallow =
     [
         "array",
@@ -34,8 +38,9 @@ internal sealed partial class ArmFunctions(Evaluation evaluation)
         "union",
     ];
 
-    /// <param name="name">In lower case.</param>
-    /// <param name="arguments">Its arguments.</param>
+    /// <summary>Evaluates a function.</summary>
+    /// <param name="name">The function name in lowercase.</param>
+    /// <param name="arguments">The evaluated arguments.</param>
     public Value Invoke(string name, Value[] arguments) =>
         (name, arguments) switch
         {
@@ -58,9 +63,12 @@ internal sealed partial class ArmFunctions(Evaluation evaluation)
         (lambda.Data as Func<Value[], Value> ?? throw Operands.Wanted("a function"))(arguments);
 
     private static string Print(Value value) =>
-        value.Data is bool flag ? flag.ToString()
-        : value.IsNull ? ""
-        : value.Text ?? Templates.GoText.ToJson(value, escapesMarkup: false);
+        value.Data switch
+        {
+            bool flag => flag.ToString(),
+            null => "",
+            _ => value.Text ?? Templates.GoText.ToJson(value, escapesMarkup: false),
+        };
 
     private static int LengthOf(Value value) =>
         value switch
@@ -87,6 +95,30 @@ internal sealed partial class ArmFunctions(Evaluation evaluation)
             .DependingOn(verdicts.Find(v => v.Unknown is not null)?.Unknown);
     }
 
+    private static bool Contains(Value container, Value item)
+    {
+        if (container.Text is { } text)
+        {
+            return text.Contains(item.String, StringComparison.Ordinal);
+        }
+
+        return container.IsList
+            ? container.Items.Exists(item.IsSameAs)
+            : container.Object.Keys.Contains(item.String, StringComparer.OrdinalIgnoreCase);
+    }
+
+    private static Value CreateRange(Value[] args) =>
+        args[1].Number <= MaxRange
+            ? Value.ListOf(Enumerable.Range(args[0].Whole, args[1].Whole).Select(i => (Value)i))
+            : throw Operands.Wanted($"a range of at most {MaxRange} numbers");
+
+    private static string CombineUri(string baseUri, string relativeUri)
+    {
+        var lastSlash = baseUri.LastIndexOf('/');
+        var folder = lastSlash > "https://".Length ? baseUri[..lastSlash] : baseUri;
+        return folder + "/" + relativeUri.TrimStart('/');
+    }
+
     private Value Walked(Value value) => evaluation.Budget.Walk(value);
 
     private Value? OfCollections(string name, Value[] a) =>
@@ -94,12 +126,7 @@ internal sealed partial class ArmFunctions(Evaluation evaluation)
         {
             "array" => a[0].IsList ? a[0] : Value.ListOf(a),
             "concat" when Array.Exists(a, v => v.IsList) => Value.ListOf(a.SelectMany(list => Walked(list).List)),
-            "contains" => a[0].Text?.Contains(a[1].String, StringComparison.Ordinal)
-                ?? (
-                    a[0].IsList
-                        ? a[0].Items.Exists(a[1].IsSameAs)
-                        : a[0].Object.Keys.Contains(a[1].String, StringComparer.OrdinalIgnoreCase)
-                ),
+            "contains" => Contains(a[0], a[1]),
             "distinct" => Value.ListOf(a[0].List.DistinctBy(Operands.Identity)),
             "empty" => LengthOf(a[0]) == 0,
             "filter" => Filter(a[0].List, a[1]),
@@ -124,18 +151,17 @@ internal sealed partial class ArmFunctions(Evaluation evaluation)
             "max" => Operands.Flatten(Value.ListOf(a)).Items.MaxBy(n => n.Number),
             "min" => Operands.Flatten(Value.ListOf(a)).Items.MinBy(n => n.Number),
             "objectkeys" => Value.ListOf(Sorted(a[0]).Select(e => e.Key)),
-            "range" => a[1].Number <= MaxRange
-                ? Value.ListOf(Enumerable.Range(a[0].Whole, a[1].Whole).Select(i => (Value)i))
-                : throw Operands.Wanted($"a range of at most {MaxRange} numbers"),
+            "range" => CreateRange(a),
             "reduce" => a[0].List.Index().Aggregate(a[1], (sum, next) => Run(a[2], sum, next.Item, next.Index)),
             "shallowmerge" => Operands.Merge(a[0].List).DependingOn(a[0].List.Find(map => map.Unknown is not null)?.Unknown),
             "skip" when a[0].IsList => Value.ListOf(a[0].Items.Skip(a[1].Whole)),
             "sort" => Value.ListOf(a[0].List.OrderBy(item => a[0].List.Count(other => Run(a[1], other, item).Truth == true))),
             "take" when a[0].IsList => Value.ListOf(a[0].Items.Take(a[1].Whole)),
             "toobject" => Value.MapOf(a[0].List.Select(item => (Run(a[1], item).String, a.Length > 2 ? Run(a[2], item) : item))),
-            "union" => Array.Exists(a, v => v.IsList)
-                ? Value.ListOf(a.Where(v => !v.IsNull).SelectMany(list => Walked(list).List).DistinctBy(Operands.Identity))
-                : Operands.Merge(a.Select(Walked), Union),
+            "union" when Array.Exists(a, v => v.IsList) => Value.ListOf(
+                a.Where(v => !v.IsNull).SelectMany(list => Walked(list).List).DistinctBy(Operands.Identity)
+            ),
+            "union" => Operands.Merge(a.Select(Walked), Union),
             _ => null,
         };
 
@@ -178,21 +204,30 @@ internal sealed partial class ArmFunctions(Evaluation evaluation)
             "tolower" => a[0].String.ToLowerInvariant(),
             "toupper" => a[0].String.ToUpperInvariant(),
             "trim" => a[0].String.Trim(),
-            "uri" => (a[0].String.LastIndexOf('/') is var end && end > "https://".Length ? a[0].String[..end] : a[0].String)
-                + "/"
-                + a[1].String.TrimStart('/'),
+            "uri" => CombineUri(a[0].String, a[1].String),
             "uricomponent" => Uri.EscapeDataString(a[0].String),
             "uricomponenttostring" => Uri.UnescapeDataString(a[0].String),
             _ => (Value?)null,
         };
 
-    private Value Format(Value[] a) =>
-        Placeholder()
-            .Replace(a[0].String, match => match.Length == 2 ? match.Value[1..]
-                : Walked(a[1 + int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture)]) is var value
-                && value.Data is long number
-                    ? number.ToString(match.Groups[2].Value, CultureInfo.InvariantCulture)
-                : Print(value));
+    private Value Format(Value[] args)
+    {
+        return Placeholder().Replace(args[0].String, ExpandPlaceholder);
+
+        string ExpandPlaceholder(Match match)
+        {
+            var isEscapedBrace = match.Length == 2;
+            if (isEscapedBrace)
+            {
+                return match.Value[1..];
+            }
+
+            var value = Walked(args[1 + int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture)]);
+            return value.Data is long number
+                ? number.ToString(match.Groups[2].Value, CultureInfo.InvariantCulture)
+                : Print(value);
+        }
+    }
 
     [GeneratedRegex(@"\{\{|\}\}|\{(\d+)(?::(\w{1,4}))?\}")]
     private static partial Regex Placeholder();

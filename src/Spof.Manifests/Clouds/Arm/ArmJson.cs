@@ -3,10 +3,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.Arm;
 
-/// <summary>Templates in JSON, with resources as a list or by their symbolic names, and the expressions in their texts.</summary>
+/// <summary>Parses ARM JSON templates and their expressions. Resources may be a list or keyed by symbolic name.</summary>
 internal sealed class ArmJson(string text, SourcePosition start) : ExpressionParser(text, start)
 {
-    /// <summary>What the index of the loop of a resource or output is called; that of a loop with a name has this before it.</summary>
+    /// <summary>The variable name of a resource or output loop's index, and the name prefix for a named loop.</summary>
     public const string CopyIndex = "copy ";
 
     private static readonly Dictionary<string, string> Operators = new(StringComparer.OrdinalIgnoreCase)
@@ -32,17 +32,8 @@ internal sealed class ArmJson(string text, SourcePosition start) : ExpressionPar
         var template = new ArmTemplate(root.At.Path);
         foreach (var (name, at, parameter) in root["parameters"]?.Entries ?? [])
         {
-            var isNullable =
-                (
-                    parameter["nullable"] ?? root.Find("definitions", parameter["$ref"]?.Text?.Split('/')[^1] ?? "", "nullable")
-                )?.Boolean == true;
-            var standard =
-                Member(parameter, "defaultValue") is { } given ? Read(given)
-                : isNullable ? new Literal(Value.Null)
-                : null;
-            template.Parameters.Add(
-                new(name, standard, parameter["type"]?.Text?.StartsWith("secure", StringComparison.OrdinalIgnoreCase) == true, at)
-            );
+            var isSecure = parameter["type"]?.Text?.StartsWith("secure", StringComparison.OrdinalIgnoreCase) == true;
+            template.Parameters.Add(new(name, ReadDefaultValue(root, parameter), isSecure, at));
         }
 
         foreach (var variable in ReadObject(root["variables"]?.Entries ?? []).Properties)
@@ -50,30 +41,20 @@ internal sealed class ArmJson(string text, SourcePosition start) : ExpressionPar
             template.Variables[(variable.Key as Literal)?.Value.Text ?? ""] = variable;
         }
 
-        foreach (
-            var (space, (name, at, function)) in (root["functions"]?.Items ?? []).SelectMany(
-                f => f["members"]?.Entries ?? [],
-                (f, member) => (f["namespace"]?.Text, member)
-            )
-        )
+        foreach (var group in root["functions"]?.Items ?? [])
         {
-            template.Variables[$"{space}.{name}"] = new(
-                null,
-                new Lambda(
-                    [.. (function["parameters"]?.Items ?? []).Select(p => $"parameter {p["name"]?.Text}")],
-                    Read(function.Find("output", "value"))
-                ),
-                at
-            );
+            foreach (var (name, at, function) in group["members"]?.Entries ?? [])
+            {
+                template.Variables[$"{group["namespace"]?.Text}.{name}"] = new(null, ReadFunction(function), at);
+            }
         }
 
         foreach (var (name, at, output) in root["outputs"]?.Entries ?? [])
         {
-            template.Outputs[name] = new(
-                null,
-                output["copy"] is { } copy ? new For(LoopOf(copy, CopyIndex), Read(copy["input"])) : Read(output["value"]),
-                at
-            );
+            var value = output["copy"] is { } copy
+                ? new For(LoopOf(copy, CopyIndex), Read(copy["input"]))
+                : Read(output["value"]);
+            template.Outputs[name] = new(null, value, at);
         }
 
         AddResources(template, root["resources"], null);
@@ -120,14 +101,7 @@ internal sealed class ArmJson(string text, SourcePosition start) : ExpressionPar
 
     protected override Expression ReadAccesses(Expression target)
     {
-        while (
-            (
-                Take(".") ? new Literal(ReadWord())
-                : Take("[") ? Before(ReadExpression(), "]")
-                : null
-            )
-                is { } key
-        )
+        while (ReadAccessKey() is { } key)
         {
             target = new MemberAccess(target, key);
         }
@@ -135,47 +109,78 @@ internal sealed class ArmJson(string text, SourcePosition start) : ExpressionPar
         return target;
     }
 
+    /// <summary>Reads <c>.name</c> or <c>[index]</c>. Returns null if neither follows.</summary>
+    private Expression? ReadAccessKey()
+    {
+        if (Take("."))
+        {
+            return new Literal(ReadWord());
+        }
+
+        return Take("[") ? Before(ReadExpression(), "]") : null;
+    }
+
+    /// <summary>Reads the default of a parameter. A nullable parameter defaults to a null literal.</summary>
+    private static Expression? ReadDefaultValue(YamlNode root, YamlNode parameter)
+    {
+        if (Member(parameter, "defaultValue") is { } defaultValue)
+        {
+            return Read(defaultValue);
+        }
+
+        var typeName = parameter["$ref"]?.Text?.Split('/')[^1] ?? "";
+        var nullable = parameter["nullable"] ?? root.Find("definitions", typeName, "nullable");
+        return nullable?.Boolean == true ? new Literal(Value.Null) : null;
+    }
+
+    private static Lambda ReadFunction(YamlNode function) =>
+        new(
+            [.. (function["parameters"]?.Items ?? []).Select(p => $"parameter {p["name"]?.Text}")],
+            Read(function.Find("output", "value"))
+        );
+
     private static YamlNode? Member(YamlNode node, string key) =>
         node.Entries.Where(e => e.Key.Equals(key, StringComparison.OrdinalIgnoreCase)).Select(e => e.Value).FirstOrDefault();
 
-    private static void AddResources(ArmTemplate template, YamlNode? all, ArmResource? parent)
+    private static void AddResources(ArmTemplate template, YamlNode? resources, ArmResource? parent)
     {
-        foreach (
-            var (symbol, at, node) in (all?.Entries ?? []).Concat(
-                (all?.Items ?? []).Select(item => new YamlEntry($"#{template.Resources.Count}", item.At, item))
-            )
-        )
+        // The query is lazy, so each list item is numbered by the count of resources that were added before it.
+        var unnamed = (resources?.Items ?? []).Select(item => new YamlEntry($"#{template.Resources.Count}", item.At, item));
+        foreach (var (symbol, at, node) in (resources?.Entries ?? []).Concat(unnamed))
         {
             try
             {
-                var type = Member(node, "type")?.Text ?? "";
-                var inline = type.Equals(ArmTemplate.DeploymentType, StringComparison.OrdinalIgnoreCase)
-                    ? node.Find("properties", "template")
-                    : null;
-                var body = inline is null
-                    ? node.Entries
-                    : node
-                        .Entries.Where(e => e.Key != "properties")
-                        .Concat(node["properties"]!.Entries.Where(e => e.Key != "template"));
-                template.Resources.Add(
-                    new(symbol, type, parent, at)
-                    {
-                        IsExisting = node["existing"]?.Boolean == true,
-                        Loop = node["copy"] is { } copy ? LoopOf(copy, CopyIndex) : null,
-                        Condition = node["condition"] is { } condition ? Read(condition) : null,
-                        Body = ReadObject(
-                            body.Where(e => e.Key is not ("copy" or "resources" or "condition" or "comments" or "metadata"))
-                        ),
-                        Template = inline is YamlMapping ? ReadTemplate(inline) : null,
-                    }
-                );
-                AddResources(template, node["resources"], template.Resources[^1]);
+                var resource = ReadResource(symbol, at, node, parent);
+                template.Resources.Add(resource);
+                AddResources(template, node["resources"], resource);
             }
-            catch (EvaluationException broken)
+            catch (EvaluationException error)
             {
-                template.Errors.Add(broken);
+                template.Errors.Add(error);
             }
         }
+    }
+
+    private static ArmResource ReadResource(string symbol, SourcePosition at, YamlNode node, ArmResource? parent)
+    {
+        var type = Member(node, "type")?.Text ?? "";
+        var isDeployment = type.Equals(ArmTemplate.DeploymentType, StringComparison.OrdinalIgnoreCase);
+        var inlineTemplate = isDeployment ? node.Find("properties", "template") : null;
+        var entries = inlineTemplate is null
+            ? node.Entries
+            : node.Entries.Where(e => e.Key != "properties").Concat(node["properties"]!.Entries.Where(e => e.Key != "template"));
+        var loop = node["copy"] is { } copy ? LoopOf(copy, CopyIndex) : null;
+        var condition = node["condition"] is { } conditionNode ? Read(conditionNode) : null;
+        return new(symbol, type, parent, at)
+        {
+            IsExisting = node["existing"]?.Boolean == true,
+            Loop = loop,
+            Condition = condition,
+            Body = ReadObject(
+                entries.Where(e => e.Key is not ("copy" or "resources" or "condition" or "comments" or "metadata"))
+            ),
+            Template = inlineTemplate is YamlMapping ? ReadTemplate(inlineTemplate) : null,
+        };
     }
 
     private static Loop LoopOf(YamlNode copy, string? alias) =>

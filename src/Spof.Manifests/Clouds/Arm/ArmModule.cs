@@ -4,10 +4,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.Arm;
 
-/// <summary>How a template is deployed.</summary>
-/// <param name="Template">The template.</param>
-/// <param name="Inputs">Its parameters by name.</param>
-/// <param name="Group">Name of its resource group.</param>
+/// <summary>Describes how a template is deployed.</summary>
+/// <param name="Template">The template to deploy.</param>
+/// <param name="Inputs">The parameter values by name.</param>
+/// <param name="Group">The name of the target resource group.</param>
 internal sealed record ArmCall(ArmTemplate Template, Value Inputs, Value Group)
 {
     public ArmModule? Caller { get; init; }
@@ -16,11 +16,11 @@ internal sealed record ArmCall(ArmTemplate Template, Value Inputs, Value Group)
 
     public Doubt? Existence { get; init; }
 
-    /// <summary>Of a nested template whose expressions are those of its caller: the loop around it.</summary>
+    /// <summary>Gets the caller's loop variables if this nested template uses the outer evaluation scope; else null.</summary>
     public Scope? OuterScope { get; init; }
 }
 
-/// <summary>One deployment of a template of Bicep or ARM JSON.</summary>
+/// <summary>Evaluates one deployment of a Bicep or ARM JSON template.</summary>
 internal sealed class ArmModule : Evaluator
 {
     private static readonly Value PublicCloud = Value.MapOf(
@@ -48,14 +48,12 @@ internal sealed class ArmModule : Evaluator
         : base(deployment.Evaluation)
     {
         var template = call.Template;
-        var names = ArmSources.IsBicep(template.Path ?? ".bicep") ? null : StringComparer.OrdinalIgnoreCase;
+        var nameComparer = ArmSources.IsBicep(template.Path ?? ".bicep") ? null : StringComparer.OrdinalIgnoreCase;
         (_deployment, _sources, _call, _functions) = (deployment, sources, call, new(Evaluation));
-        (Parameters, _variables, _resources, Outputs) = (
-            new(Evaluation, names),
-            new(Evaluation, names),
-            new(Evaluation),
-            new(Evaluation, StringComparer.OrdinalIgnoreCase)
-        );
+        Parameters = new(Evaluation, nameComparer);
+        _variables = new(Evaluation, nameComparer);
+        _resources = new(Evaluation);
+        Outputs = new(Evaluation, StringComparer.OrdinalIgnoreCase);
         Evaluation.Budget.Spend(
             10 * (1 + template.Parameters.Count + template.Variables.Count + template.Resources.Count + template.Outputs.Count)
         );
@@ -74,10 +72,7 @@ internal sealed class ArmModule : Evaluator
 
         if (template.Path is null)
         {
-            Outputs.Otherwise = name =>
-                _resources["main"] is { } main
-                    ? Find(main, name == "resourceId" ? "id" : name)!
-                    : Symbols.Unknown($"{call.At} {name}", "it is an output of a module that is not in the scanned files");
+            Outputs.Otherwise = GetPublicModuleOutput;
         }
     }
 
@@ -87,48 +82,24 @@ internal sealed class ArmModule : Evaluator
 
     private string Subscription => "/subscriptions/" + Outside("subscription().subscriptionId").Text;
 
-    /// <summary>Adds its resources, and those of its modules, to the deployment.</summary>
+    /// <summary>Adds the resources of this template and of its modules to the deployment.</summary>
     public void DeclareResources()
     {
         _call.Template.Resources.ForEach(resource => _ = _resources[resource.Symbol]);
         foreach (var (resource, scope, handle, existence) in _instances)
         {
-            Evaluation.Try(
-                resource.At,
-                resource.IsModule
-                    ? () => (handle["module"]!.Data as ArmModule)?.DeclareResources()
-                    : () =>
-                    {
-                        var (key, name) = (KeyOf(handle), handle["fullName"]!.String);
-                        var body = Evaluate(
-                            new ObjectExpression([
-                                .. resource.Body.Properties.Where(p =>
-                                    p.Key is not Literal { Value.Data: "dependsOn" or "parent" }
-                                ),
-                            ]),
-                            scope
-                        );
-                        body.Entries["name"] = Symbols.ByMarks(new(RootedPath.FileName(name), body["name"].At));
-                        body.Entries["parent"] = ResourceIds.ParentOf(key);
-                        body.Entries["scope"] = body["scope"].IsObject ? Find(body["scope"], "id") ?? Value.Null : body["scope"];
-                        var label = Symbols
-                            .In(body["name"].Text)
-                            .FirstOrDefault(s => s is { Label.Length: > 0, Resource: null })
-                            ?.Label
-                            ?? RootedPath.FileName(resource.Type);
-                        _deployment.Add(
-                            new(key, $"arm:{resource.Type}/{name}", resource.Type, label, resource.At ?? _call.At!, body)
-                            {
-                                Existence = existence,
-                                Group = _call.Group.Text,
-                            }
-                        );
-                    }
-            );
+            if (resource.IsModule)
+            {
+                Evaluation.Try(resource.At, () => (handle["module"]!.Data as ArmModule)?.DeclareResources());
+            }
+            else
+            {
+                Evaluation.Try(resource.At, () => DeclareResource(resource, scope, handle, existence));
+            }
         }
     }
 
-    /// <summary>A public module knows its parameters without declaring them.</summary>
+    /// <summary>Resolves a name. The model of a public module can use its inputs without declaring them as parameters.</summary>
     protected override Value? Resolve(string name) =>
         Parameters[name]
         ?? _variables[name]
@@ -149,18 +120,20 @@ internal sealed class ArmModule : Evaluator
     {
         Value[] arguments = [.. call.Arguments.Select(a => Evaluate(a, scope))];
         var name = call.Name.ToLowerInvariant();
+        if (IsFunction(call.Name))
+        {
+            return ArmFunctions.Run(_variables[call.Name]!, arguments);
+        }
+
         return (name, arguments) switch
         {
-            _ when IsFunction(call.Name) => ArmFunctions.Run(_variables[call.Name]!, arguments),
             ("parameters", [var key]) => scope?.Find("parameter " + key.Text)
                 ?? Find(new(Parameters), key)
                 ?? throw Operands.Wanted("a declared parameter"),
             ("variables", [var key]) => Find(new(_variables), key) ?? throw Operands.Wanted("a declared variable"),
             ("copyindex", _) => CopyIndex(arguments, scope),
             (".getsecret", [var vault, var secret, ..]) => Secret(Find(vault, "id") ?? vault, secret),
-            (['.', ..], [var target, .. var rest]) => Find(target, call.Name[1..]) is var method && method?.Data is Delegate
-                ? ArmFunctions.Run(method, rest)
-                : method ?? Value.Null,
+            (['.', ..], [var target, .. var rest]) => InvokeMethod(target, call.Name[1..], rest),
             ("reference" or "references" or "resourceinfo" or ['l', 'i', 's', 't', ..], [var target, ..]) => Reference(
                 name,
                 target,
@@ -176,58 +149,51 @@ internal sealed class ArmModule : Evaluator
                 ("id", Symbols.ByMarks(Subscription)),
                 ("subscriptionId", Outside("subscription().subscriptionId"))
             ),
-            ("environment", _) => Partly(
-                name,
-                [
-                    .. PublicCloud.Entries.Select(e =>
-                        (e.Key, e.Value.IsObject ? e.Value.DependingOn(Outside(name).Unknown) : e.Value)
-                    ),
-                ]
+            ("environment", _) => CreateEnvironmentObject(name),
+            ("pickzones", [_, _, var region, .. var rest]) => PickZones(region, rest),
+            ("readenvironmentvariable", [var variable, var defaultValue]) => _deployment.DefaultOf(variable.String, defaultValue),
+            ("readenvironmentvariable", [var variable, ..]) => Evaluation.Missing(
+                "the environment variable",
+                variable.String,
+                variable.At
             ),
-            ("pickzones", [_, _, var region, .. var rest]) => Value.ListOf(
-                Enumerable
-                    .Range(
-                        1,
-                        Catalogue.ResourceCatalogue.HasZones(region)
-                            ? rest is [{ Data: 2L or 3L } count, ..]
-                                ? count.Whole
-                                : 1
-                            : 0
-                    )
-                    .Select(zone => $"{zone}")
-            ),
-            ("readenvironmentvariable", [var variable, .. var rest]) => rest is [var standard]
-                ? _deployment.DefaultOf(variable.String, standard)
-                : Evaluation.Missing("the environment variable", variable.String, variable.At),
             ("moduledefault", [var input]) => Symbols.Unknown(
                 $"{_call.At} {input.Text}",
                 $"'{input.Text}' is not set, and its default depends on the module version"
             ),
-            ("loadtextcontent", [var path, ..]) => Evaluation.Open(Beside(path.String)) is { } file
-                ? new(file.Text, file.Start)
-                : throw Operands.Wanted("a scanned file"),
-            ("loadjsoncontent" or "loadyamlcontent", [var path, .. var rest]) => Evaluation
-                .Budget.Walk(YamlConversion.Plain.ToValue(_deployment.Document(Beside(path.String) ?? "")))
-                .Find(rest.FirstOrDefault()?.String.TrimStart('$') ?? ""),
+            ("loadtextcontent", [var path, ..]) => LoadTextContent(path),
+            ("loadjsoncontent" or "loadyamlcontent", [var path, .. var rest]) => LoadStructuredContent(
+                path,
+                rest.FirstOrDefault()
+            ),
             _ => _functions.Invoke(name, arguments),
         };
     }
 
-    /// <summary>Parameters as JSON gives them: each a value, or a secret of a vault.</summary>
-    public static Value Unwrap(Value parameters, Symbols symbols) =>
-        Value
-            .MapOf(
-                parameters.Entries.Select(e =>
-                    (
-                        e.Key,
-                        e.Value.IsOpaque ? e.Value
-                        : e.Value["reference"] is { Map: not null } secret
-                            ? symbols.Reference(SecretKey(secret["keyVault"]["id"], secret["secretName"]), "value")
-                        : e.Value["value"]
-                    )
-                )
-            )
-            .DependingOn(parameters.Unknown);
+    /// <summary>Converts JSON parameters, each with a <c>value</c> or a Key Vault <c>reference</c>, to a map of values.</summary>
+    public static Value Unwrap(Value parameters, Symbols symbols)
+    {
+        return Value.MapOf(parameters.Entries.Select(e => (e.Key, UnwrapParameter(e.Value)))).DependingOn(parameters.Unknown);
+
+        Value UnwrapParameter(Value parameter)
+        {
+            if (parameter.IsOpaque)
+            {
+                return parameter;
+            }
+
+            return parameter["reference"] is { Map: not null } secret
+                ? symbols.Reference(SecretKey(secret["keyVault"]["id"], secret["secretName"]), "value")
+                : parameter["value"];
+        }
+    }
+
+    private static Value PickZones(Value region, Value[] optionalArguments)
+    {
+        var requestedCount = optionalArguments is [{ Data: 2L or 3L } requested, ..] ? requested.Whole : 1;
+        var count = Catalogue.ResourceCatalogue.HasZones(region) ? requestedCount : 0;
+        return Value.ListOf(Enumerable.Range(1, count).Select(zone => $"{zone}"));
+    }
 
     private static string SecretKey(Value vault, Value name) => ResourceIds.KeyOf($"{vault.Text}/secrets/{name.Text}") ?? "";
 
@@ -254,226 +220,335 @@ internal sealed class ArmModule : Evaluator
             ("location", Symbols.Below(Outside("resourceGroup().location"), name.Text))
         );
 
+    private Value CreateEnvironmentObject(string function)
+    {
+        var properties = PublicCloud.Entries.Select(e =>
+            (e.Key, e.Value.IsObject ? e.Value.DependingOn(Outside(function).Unknown) : e.Value)
+        );
+        return Partly(function, [.. properties]);
+    }
+
+    private Value InvokeMethod(Value target, string name, Value[] arguments)
+    {
+        var member = Find(target, name);
+        return member?.Data is Delegate ? ArmFunctions.Run(member, arguments) : member ?? Value.Null;
+    }
+
+    private Value LoadTextContent(Value path) =>
+        Evaluation.Open(Beside(path.String)) is { } file ? new(file.Text, file.Start) : throw Operands.Wanted("a scanned file");
+
+    private Value LoadStructuredContent(Value path, Value? jsonPath)
+    {
+        var document = _deployment.Document(Beside(path.String) ?? "");
+        return Evaluation.Budget.Walk(YamlConversion.Plain.ToValue(document)).Find(jsonPath?.String.TrimStart('$') ?? "");
+    }
+
+    /// <summary>Returns an undeclared output of a public module's model as an attribute of its <c>main</c> resource.</summary>
+    private Value GetPublicModuleOutput(string name)
+    {
+        if (_resources["main"] is not { } main)
+        {
+            return Symbols.Unknown($"{_call.At} {name}", "it is an output of a module that is not in the scanned files");
+        }
+
+        return Find(main, name == "resourceId" ? "id" : name)!;
+    }
+
+    private void DeclareResource(ArmResource resource, Scope? scope, LazyObject handle, Doubt? existence)
+    {
+        var (key, name) = (KeyOf(handle), handle["fullName"]!.String);
+        var properties = resource.Body.Properties.Where(p => p.Key is not Literal { Value.Data: "dependsOn" or "parent" });
+        var body = Evaluate(new ObjectExpression([.. properties]), scope);
+        body.Entries["name"] = Symbols.ByMarks(new(RootedPath.FileName(name), body["name"].At));
+        body.Entries["parent"] = ResourceIds.ParentOf(key);
+        body.Entries["scope"] = body["scope"].IsObject ? Find(body["scope"], "id") ?? Value.Null : body["scope"];
+        var unknownInName = Symbols.In(body["name"].Text).FirstOrDefault(s => s is { Label.Length: > 0, Resource: null });
+        var label = unknownInName?.Label ?? RootedPath.FileName(resource.Type);
+        _deployment.Add(
+            new(key, $"arm:{resource.Type}/{name}", resource.Type, label, resource.At ?? _call.At!, body)
+            {
+                Existence = existence,
+                Group = _call.Group.Text,
+            }
+        );
+    }
+
     private Value ResourceId(string function, Value[] arguments)
     {
-        var type = Array.FindIndex(arguments, a => a.Text?.Split('/') is [var space, _, ..] && space.Contains('.'));
-        var scope =
-            function == "resourceid" ? ResourceGroup(type > 0 ? arguments[type - 1] : _call.Group)["id"].String
-            : function == "extensionresourceid" && type > 0 ? arguments[0].String
-            : Subscription;
-        return type < 0
-            ? Outside("resourceId()")
-            : Symbols.ByMarks(
-                ResourceIds.IdOf(scope, arguments[type].String.TrimEnd('/'), Evaluation.Join("/", arguments[(type + 1)..]).String)
-            );
+        var typeIndex = Array.FindIndex(arguments, a => a.Text?.Split('/') is [var provider, _, ..] && provider.Contains('.'));
+        var scope = function switch
+        {
+            "resourceid" => ResourceGroup(typeIndex > 0 ? arguments[typeIndex - 1] : _call.Group)["id"].String,
+            "extensionresourceid" when typeIndex > 0 => arguments[0].String,
+            _ => Subscription,
+        };
+        if (typeIndex < 0)
+        {
+            return Outside("resourceId()");
+        }
+
+        var type = arguments[typeIndex].String.TrimEnd('/');
+        var name = Evaluation.Join("/", arguments[(typeIndex + 1)..]).String;
+        return Symbols.ByMarks(ResourceIds.IdOf(scope, type, name));
     }
 
     private Value CopyIndex(Value[] arguments, Scope? scope)
     {
         var name = Array.Find(arguments, a => a is { Data: string, Unknown: null });
         var index = scope?.Find(ArmJson.CopyIndex + name?.String.ToLowerInvariant()) ?? throw Operands.Wanted("a loop");
-        return arguments.Skip(name is null ? 0 : 1).FirstOrDefault() is { } offset
-            ? Evaluate(new Call("+", new Literal(index), new Literal(offset)), null)
-            : index;
+        var offset = arguments.ElementAtOrDefault(name is null ? 0 : 1);
+        return offset is null ? index : Evaluate(new Call("+", new Literal(index), new Literal(offset)), null);
     }
 
-    /// <summary>What JSON asks of a resource, which it names by its symbol, its id or its name.</summary>
+    /// <summary>Evaluates <c>reference()</c> and related functions for a resource's symbolic name, ID or name.</summary>
     private Value Reference(string function, Value target, bool isFull)
     {
-        var (steps, key) = (target.String.Split('[', ']'), ResourceIds.KeyOf(target.String));
-        var found = _resources[steps[0]] is { } bySymbol
-            ? steps.Length > 1
-                ? Find(bySymbol, Symbols.ByMarks(steps[1]))
-                : bySymbol
-            : _call
-                .Template.Resources.Where(r =>
-                    key is null || (r.IsModule && key.StartsWith(r.Type, StringComparison.OrdinalIgnoreCase))
-                )
-                .SelectMany(r => Operands.Flatten(_resources[r.Symbol]!).Items)
-                .FirstOrDefault(handle =>
-                    RootedPath.FileName(target.String).Equals(Find(handle, "name")?.Text, StringComparison.OrdinalIgnoreCase)
-                );
-        return found is null ? Symbols.Reference(key ?? target.String, "properties")
-            : found.IsList ? found with { Data = found.Items.ConvertAll(State) }
-            : State(found);
+        var key = ResourceIds.KeyOf(target.String);
+        if (FindResourceHandle(target.String, key) is not { } found)
+        {
+            return Symbols.Reference(key ?? target.String, "properties");
+        }
 
-        Value State(Value handle) =>
-            function == "resourceinfo" || isFull
-                ? handle
-                : Find(handle, function == "listoutputswithsecurevalues" ? "outputs" : "properties") ?? Value.Null;
+        return found.IsList ? found with { Data = found.Items.ConvertAll(GetRuntimeState) } : GetRuntimeState(found);
+
+        Value GetRuntimeState(Value handle)
+        {
+            if (function == "resourceinfo" || isFull)
+            {
+                return handle;
+            }
+
+            return Find(handle, function == "listoutputswithsecurevalues" ? "outputs" : "properties") ?? Value.Null;
+        }
+    }
+
+    /// <summary>Finds a resource of this template by <c>symbol</c>, <c>symbol[index]</c> or name, or a module by ID.</summary>
+    private Value? FindResourceHandle(string target, string? key)
+    {
+        var symbolAndIndex = target.Split('[', ']');
+        if (_resources[symbolAndIndex[0]] is { } bySymbol)
+        {
+            return symbolAndIndex.Length > 1 ? Find(bySymbol, Symbols.ByMarks(symbolAndIndex[1])) : bySymbol;
+        }
+
+        return _call
+            .Template.Resources.Where(r =>
+                key is null || (r.IsModule && key.StartsWith(r.Type, StringComparison.OrdinalIgnoreCase))
+            )
+            .SelectMany(r => Operands.Flatten(_resources[r.Symbol]!).Items)
+            .FirstOrDefault(handle =>
+                RootedPath.FileName(target).Equals(Find(handle, "name")?.Text, StringComparison.OrdinalIgnoreCase)
+            );
     }
 
     private Value Input(ArmParameter parameter)
     {
-        var value =
-            Find(_call.Inputs, parameter.Name) is { IsNull: false } given ? given
-            : parameter.Default is not { } standard ? Evaluation.Missing("the parameter", parameter.Name, parameter.At)
-            : _call.Caller is null && _call.Template.Path == _deployment.Root.Path
-                ? _deployment.DefaultOf(parameter.Name, Evaluate(standard, null))
-            : Evaluate(standard, null);
+        var value = Find(_call.Inputs, parameter.Name) is { IsNull: false } input ? input : GetDefaultValue(parameter);
+        if (!parameter.IsSecure)
+        {
+            return value;
+        }
 
-        // Modules call whole objects of settings secure, with the names and hosts in them by which resources are joined.
-        return !parameter.IsSecure ? value
-            : value.Text is not null || _call.Caller is null ? Evaluation.Secrets.Hide(value)
+        // Modules mark entire settings objects as secure, including the names and hosts that are needed to link resources.
+        return value.Text is not null || _call.Caller is null
+            ? Evaluation.Secrets.Hide(value)
             : Evaluation.Secrets.HideInSettings(value);
+    }
+
+    private Value GetDefaultValue(ArmParameter parameter)
+    {
+        if (parameter.Default is null)
+        {
+            return Evaluation.Missing("the parameter", parameter.Name, parameter.At);
+        }
+
+        var value = Evaluate(parameter.Default, null);
+        var isRootTemplate = _call.Caller is null && _call.Template.Path == _deployment.Root.Path;
+        return isRootTemplate ? _deployment.DefaultOf(parameter.Name, value) : value;
     }
 
     private Value Import(string file, string? name)
     {
-        var exported = new ArmModule(
-            _deployment,
-            _sources,
-            _call with
-            {
-                Template = _sources.Open(Beside(file), Evaluation) ?? throw Operands.Wanted("a scanned file"),
-            }
-        )._variables;
+        var template = _sources.Open(Beside(file), Evaluation) ?? throw Operands.Wanted("a scanned file");
+        var exported = new ArmModule(_deployment, _sources, _call with { Template = template })._variables;
         return name is null ? new(exported) : exported[name] ?? throw Operands.Wanted("an exported name");
     }
 
-    /// <summary>The instance of a resource, or a list of those of its loop. Where their number is not known, one stands for all.</summary>
+    /// <summary>
+    /// Returns the instance of a resource, or the list of instances of its loop. A loop of unknown length yields one instance.
+    /// </summary>
     private Value Expand(ArmResource resource)
     {
-        var all = new List<Value>();
-        Doubt? doubt = null;
+        var instances = new List<Value>();
+        Doubt? uncertainty = null;
         Evaluation.Try(resource.At ?? _call.At, () =>
         {
-            foreach (
-                var parent in resource.Parent is null ? [Value.Null] : Operands.Flatten(_resources[resource.Parent.Symbol]!).Items
-            )
+            var parents = resource.Parent is null ? [Value.Null] : Operands.Flatten(_resources[resource.Parent.Symbol]!).Items;
+            foreach (var parent in parents)
             {
-                var outer = (parent.Data as LazyObject)?["loop"]!.Data as Scope ?? _call.OuterScope;
-                var source = resource.Loop is null ? Value.ListOf([Value.Null]) : Evaluate(resource.Loop.Source, outer);
-                doubt ??=
-                    source.Items.Count <= CloudDeployment.MaxCount
-                        ? source.Unknown
-                        : throw Operands.Wanted($"a count from 0 to {CloudDeployment.MaxCount}");
-                all.AddRange(
-                    Each(source)
-                        .Select(e =>
-                            Instantiate(
-                                resource,
-                                parent,
-                                new(resource.Loop?.ItemName, e.Item, new(resource.Loop?.KeyName, e.Key, outer)),
-                                doubt
-                            )
-                        )
-                );
+                var outerScope = (parent.Data as LazyObject)?["loop"]!.Data as Scope ?? _call.OuterScope;
+                var source = resource.Loop is null ? Value.ListOf([Value.Null]) : Evaluate(resource.Loop.Source, outerScope);
+                if (uncertainty is null && source.Items.Count > CloudDeployment.MaxCount)
+                {
+                    throw Operands.Wanted($"a count from 0 to {CloudDeployment.MaxCount}");
+                }
+
+                uncertainty ??= source.Unknown;
+                foreach (var (key, item) in Each(source))
+                {
+                    var scope = new Scope(resource.Loop?.ItemName, item, new(resource.Loop?.KeyName, key, outerScope));
+                    instances.Add(Instantiate(resource, parent, scope, uncertainty));
+                }
             }
         });
-        return resource.Loop is null && all is [var only] ? only : Value.ListOf(all).DependingOn(doubt);
+        return resource.Loop is null && instances is [var only] ? only : Value.ListOf(instances).DependingOn(uncertainty);
     }
 
-    private Value Instantiate(ArmResource resource, Value around, Scope scope, Doubt? existence)
+    /// <summary>
+    /// Creates the handle through which expressions refer to an instance, and registers the instance if deployed.
+    /// </summary>
+    private Value Instantiate(ArmResource resource, Value enclosingInstance, Scope scope, Doubt? existence)
     {
         Evaluation.Budget.Spend(50);
         var condition = resource.Condition is null ? true : Evaluate(resource.Condition, scope);
-        var handle = new LazyObject(Evaluation)
-            .Declare("type", null, () => resource.Type)
-            .Declare("loop", null, () => new(scope));
         existence ??= condition.Unknown ?? _call.Existence;
-        handle
-            .Declare("name", resource.At, () => Own("name").Or(resource.Symbol))
-            .Declare("fullName", resource.At, () =>
-                Find(resource.IsRelative ? around : Own("parent"), "fullName") is { } parent
-                    ? Symbols.ByMarks($"{parent.Text}/{handle["name"]!.Text}")
-                    : handle["name"]!
-            )
-            .Declare("id", resource.At, () =>
-                Symbols.ByMarks(ResourceIds.IdOf(ResourceGroup(Group())["id"].String, resource.Type, handle["fullName"]!.String))
-            );
-        handle.Otherwise = name => resource.IsModule ? Value.Null : Symbols.Reference(KeyOf(handle), name);
-        if (condition.Truth != false && !resource.IsExisting)
+        var handle = CreateHandle(resource, enclosingInstance, scope);
+        if (condition.Truth != false)
         {
-            _instances.Add((resource, scope, handle, existence));
-        }
+            if (!resource.IsExisting)
+            {
+                _instances.Add((resource, scope, handle, existence));
+            }
 
-        if (condition.Truth != false && resource.IsModule)
-        {
-            handle
-                .Declare("module", resource.At, () => new(
-                        CallModule(
-                            resource,
-                            Own,
-                            new(new(null), Value.Null, Group())
-                            {
-                                Caller = this,
-                                At = resource.At,
-                                Existence = existence,
-                                OuterScope = scope,
-                            }
-                        )
-                    ))
-                .Declare("outputs", null, () =>
-                    handle["module"]!.Data is ArmModule module ? new(module.Outputs) : handle["module"]!
-                )
-                .Declare("properties", null, () =>
-                    Value.MapOf(
-                        (
-                            "outputs",
-                            new(
-                                new LazyObject(Evaluation)
-                                {
-                                    Otherwise = name => Value.MapOf(("value", Find(handle["outputs"]!, name) ?? Value.Null)),
-                                }
-                            )
-                        )
-                    )
-                );
+            if (resource.IsModule)
+            {
+                DeclareModuleMembers(handle, resource, scope, existence);
+            }
         }
 
         return new(handle, resource.At);
-
-        Value Own(string key) =>
-            (resource.Body[key] ?? (resource.IsModule ? (resource.Body["properties"]?.Value as ObjectExpression)?[key] : null))
-                is { } property
-                ? EvaluateProperty(property, scope)
-                : Value.Null;
-
-        Value Group() =>
-            Own("resourceGroup")
-                .Or(
-                    (resource.IsModule || resource.IsExisting) && Own("scope") is { IsObject: true } other
-                        ? Find(other, "name") ?? _call.Group
-                        : _call.Group
-                );
     }
 
-    private ArmModule CallModule(ArmResource resource, Func<string, Value> own, ArmCall call)
+    private LazyObject CreateHandle(ArmResource resource, Value enclosingInstance, Scope scope)
     {
-        var named = resource.Source
-            ?? Symbols.Replace(own("templateLink")["relativePath"].Or(own("templateLink")["uri"]).Text ?? "", _ => "");
-        var template = resource.Template
-            ?? PublicModules.OfBicep(named)
-            ?? _sources.Open(resource.Source is null ? _sources.Locate(named, _call.Template.Path!) : Beside(named), Evaluation);
-        if (template is null && own("template")["resources"].Data is not System.Collections.ICollection { Count: 0 })
+        var handle = new LazyObject(Evaluation);
+        handle
+            .Declare("type", null, () => resource.Type)
+            .Declare("loop", null, () => new(scope))
+            .Declare("name", resource.At, () => EvaluateBodyProperty(resource, "name", scope).Or(resource.Symbol))
+            .Declare("fullName", resource.At, GetFullName)
+            .Declare("id", resource.At, GetId);
+        handle.Otherwise = name => resource.IsModule ? Value.Null : Symbols.Reference(KeyOf(handle), name);
+        return handle;
+
+        Value GetFullName()
         {
-            Evaluation.AddGap(
-                resource.At,
-                $"the module '{PublicModules.Shown(named == "" ? Symbols.Shown(own("name").Text) : named)}' is not in the scanned files",
-                deploys: true
-            );
-        }
-        else if (template is not null && IsInside(template))
-        {
-            Evaluation.AddGap(resource.At, "a module calls itself", GapKind.Error);
-            template = null;
+            var parent = resource.IsRelative ? enclosingInstance : EvaluateBodyProperty(resource, "parent", scope);
+            return Find(parent, "fullName") is { } parentName
+                ? Symbols.ByMarks($"{parentName.Text}/{handle["name"]!.Text}")
+                : handle["name"]!;
         }
 
-        var isOuter =
+        Value GetId()
+        {
+            var groupId = ResourceGroup(GetResourceGroupName(resource, scope))["id"].String;
+            return Symbols.ByMarks(ResourceIds.IdOf(groupId, resource.Type, handle["fullName"]!.String));
+        }
+    }
+
+    /// <summary>
+    /// Adds a module's outputs to its handle: <c>outputs.x</c> for Bicep and <c>properties.outputs.x.value</c> for JSON.
+    /// </summary>
+    private void DeclareModuleMembers(LazyObject handle, ArmResource resource, Scope scope, Doubt? existence)
+    {
+        var wrappedOutputs = new LazyObject(Evaluation)
+        {
+            Otherwise = name => Value.MapOf(("value", Find(handle["outputs"]!, name) ?? Value.Null)),
+        };
+        handle
+            .Declare("module", resource.At, () => new(CallModule(resource, scope, existence)))
+            .Declare("outputs", null, () => handle["module"]!.Data is ArmModule module ? new(module.Outputs) : handle["module"]!)
+            .Declare("properties", null, () => Value.MapOf(("outputs", new(wrappedOutputs))));
+    }
+
+    /// <summary>Evaluates a top-level property of a resource. For a module, also looks under <c>properties</c>.</summary>
+    private Value EvaluateBodyProperty(ArmResource resource, string key, Scope scope)
+    {
+        var property = resource.Body[key];
+        if (property is null && resource.IsModule)
+        {
+            property = (resource.Body["properties"]?.Value as ObjectExpression)?[key];
+        }
+
+        return property is null ? Value.Null : EvaluateProperty(property, scope);
+    }
+
+    private Value GetResourceGroupName(ArmResource resource, Scope scope)
+    {
+        var explicitGroup = EvaluateBodyProperty(resource, "resourceGroup", scope);
+        if (
+            (resource.IsModule || resource.IsExisting)
+            && EvaluateBodyProperty(resource, "scope", scope) is { IsObject: true } target
+        )
+        {
+            return explicitGroup.Or(Find(target, "name") ?? _call.Group);
+        }
+
+        return explicitGroup.Or(_call.Group);
+    }
+
+    private ArmModule CallModule(ArmResource resource, Scope scope, Doubt? existence)
+    {
+        var group = GetResourceGroupName(resource, scope);
+        var template = LoadModuleTemplate(resource, GetProperty) ?? new ArmTemplate(null);
+        var usesOuterScope =
             resource.Template is not null
-            && own("expressionEvaluationOptions")["scope"].Text?.ToLowerInvariant() != "inner"
+            && GetProperty("expressionEvaluationOptions")["scope"].Text?.ToLowerInvariant() != "inner"
             && resource.Symbol.StartsWith('#');
-        return new(
-            _deployment,
-            _sources,
-            call with
+        var inputs = resource.Source is null ? Unwrap(GetProperty("parameters"), Symbols) : GetProperty("params");
+        var call = new ArmCall(template, inputs, group)
+        {
+            Caller = this,
+            At = resource.At,
+            Existence = existence,
+            OuterScope = usesOuterScope ? scope : null,
+        };
+        return new(_deployment, _sources, call);
+
+        Value GetProperty(string key) => EvaluateBodyProperty(resource, key, scope);
+    }
+
+    /// <summary>Returns a module's template, or reports a gap and returns null if it is unavailable or recursive.</summary>
+    private ArmTemplate? LoadModuleTemplate(ArmResource resource, Func<string, Value> getProperty)
+    {
+        var source = resource.Source
+            ?? Symbols.Replace(getProperty("templateLink")["relativePath"].Or(getProperty("templateLink")["uri"]).Text ?? "", _ =>
+                ""
+            );
+        var template = resource.Template
+            ?? PublicModules.OfBicep(source)
+            ?? _sources.Open(
+                resource.Source is null ? _sources.Locate(source, _call.Template.Path!) : Beside(source),
+                Evaluation
+            );
+        if (template is null)
+        {
+            if (getProperty("template")["resources"].Data is not System.Collections.ICollection { Count: 0 })
             {
-                Template = template ?? call.Template,
-                Inputs = resource.Source is null ? Unwrap(own("parameters"), Symbols) : own("params"),
-                OuterScope = isOuter ? call.OuterScope : null,
+                var displayName = PublicModules.Shown(source == "" ? Symbols.Shown(getProperty("name").Text) : source);
+                Evaluation.AddGap(resource.At, $"the module '{displayName}' is not in the scanned files", deploys: true);
             }
-        );
+
+            return null;
+        }
+
+        if (IsInside(template))
+        {
+            Evaluation.AddGap(resource.At, "a module calls itself", GapKind.Error);
+            return null;
+        }
+
+        return template;
     }
 
     private bool IsInside(ArmTemplate template) =>

@@ -7,12 +7,14 @@ using Spof.Text;
 
 namespace Spof.Manifests.Clouds.Arm;
 
-/// <summary>The templates of Bicep and ARM JSON in a tree, each parsed once, and which of them are deployed with which parameters.</summary>
+/// <summary>
+/// Finds and caches the Bicep and ARM JSON templates, and matches the deployed ones with their parameter files.
+/// </summary>
 internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, ManifestReading reading)
 {
     private readonly Dictionary<string, ArmTemplate> _parsed = [];
 
-    /// <summary>JSON that was compiled from the Bicep file beside it says nothing new.</summary>
+    /// <summary>The template paths, excluding JSON that was compiled from a Bicep file in the same folder.</summary>
     private readonly List<string> _templates =
     [
         .. files.Where(f => !IsParameters(f) && !IsCompiled(f, reading.Files)).Select(f => f.Path),
@@ -21,36 +23,32 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     public static bool IsBicep(string path) =>
         path.EndsWith(".bicep", StringComparison.Ordinal) || path.EndsWith(".bicepparam", StringComparison.Ordinal);
 
-    /// <summary>Parameters need not name their schema.</summary>
+    /// <summary>Returns whether a file is an ARM JSON template or parameter file. The latter may omit <c>$schema</c>.</summary>
     public static bool IsJson(ManifestFile file) =>
         Schema().IsMatch(file.Text)
         || (file.Name.Contains("param", StringComparison.OrdinalIgnoreCase) && BareParameters().IsMatch(file.Text));
 
-    /// <summary>Null where the file is not in the tree.</summary>
+    /// <summary>Returns the parsed template at a path, or null if the file is not in the scanned tree.</summary>
     public ArmTemplate? Open(string? path, Evaluation evaluation) => evaluation.Open(path) is null ? null : Parse(path!);
 
     public string? Locate(string url, string from) => CloudRoot.Locate(url, from, _templates);
 
-    /// <summary>What no other one calls. Below the folder of a main template lies a library, of which not all is used.</summary>
+    /// <summary>
+    /// Returns the templates that no other template references. Subfolders of a main template are treated as a module library,
+    /// whose unreferenced templates are not deployed.
+    /// </summary>
     public IEnumerable<CloudRoot> Roots()
     {
-        var called = (
-            from path in _templates
-            from source in Parse(path).Resources.Select(r => r.Source).OfType<string>()
-            let module = RootedPath.Resolve(RootedPath.Folder(path), source)
-            where module is not null && module != path && SideFolders.PurposeOf(path) <= SideFolders.PurposeOf(module)
-            select module
-        ).ToHashSet();
-        var tops = _templates.FindAll(path => !called.Contains(path)) is [_, ..] uncalled ? uncalled : _templates;
-        var parameters = files.Where(IsParameters).Select(f => f.Path).ToLookup(path => TemplateOf(path, tops));
-        var mains = tops.Where(IsMain).Select(RootedPath.Folder).ToHashSet();
-        var hasDeployment = tops.Exists(path => !IsInModulesFolder(path));
-        foreach (var path in tops.Union(_templates.Where(t => parameters[t].Any(IsBicep))))
+        var topLevel = FindTopLevelTemplates();
+        var parameterFiles = files.Where(IsParameters).Select(f => f.Path).ToLookup(path => TemplateOf(path, topLevel));
+        var mainFolders = topLevel.Where(IsMain).Select(RootedPath.Folder).ToHashSet();
+        var hasDeployment = topLevel.Exists(path => !IsInModulesFolder(path));
+        foreach (var path in topLevel.Union(_templates.Where(t => parameterFiles[t].Any(IsBicep))))
         {
-            var isBelowMain =
-                !(IsMain(path) && !path.Split('/').Contains("modules"))
-                && RootedPath.FoldersAround(path).SkipLast(1).Any(mains.Contains);
-            if (!parameters.Contains(path) && (isBelowMain || (hasDeployment && IsInModulesFolder(path))))
+            var isEntryPoint = IsMain(path) && !path.Split('/').Contains("modules");
+            var isBelowMain = !isEntryPoint && RootedPath.FoldersAround(path).SkipLast(1).Any(mainFolders.Contains);
+            var isLibraryModule = isBelowMain || (hasDeployment && IsInModulesFolder(path));
+            if (isLibraryModule && !parameterFiles.Contains(path))
             {
                 reading.AddGap(
                     new(
@@ -62,21 +60,39 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
                 continue;
             }
 
-            yield return new(
-                TargetKind.Arm,
-                IsBicep(path) ? "Bicep" : "ARM",
-                path,
-                IsMain(path) ? RootedPath.Folder(path) : Path.ChangeExtension(path, null),
-                Evaluate
-            )
-            {
-                Parameters = [.. parameters[path].Select(file => ParameterSet.OfFile(file, path))],
-                Stated = reading.Stated.Parameters.Intersect(parameters[path]).ToList() is [_, ..] stated ? stated : null,
-            };
+            yield return CreateRoot(path, parameterFiles[path]);
         }
     }
 
-    /// <summary>Returns true for <c>modules/db.bicep</c> and <c>modules/db/main.bicep</c>, but not for a deeper folder, which may be a service.</summary>
+    /// <summary>Returns the templates that are not used as modules, or all templates if every one is.</summary>
+    private List<string> FindTopLevelTemplates()
+    {
+        var modulePaths = (
+            from path in _templates
+            from source in Parse(path).Resources.Select(r => r.Source).OfType<string>()
+            let module = RootedPath.Resolve(RootedPath.Folder(path), source)
+            where module is not null && module != path && SideFolders.PurposeOf(path) <= SideFolders.PurposeOf(module)
+            select module
+        ).ToHashSet();
+        var unreferenced = _templates.FindAll(path => !modulePaths.Contains(path));
+        return unreferenced.Count > 0 ? unreferenced : _templates;
+    }
+
+    private CloudRoot CreateRoot(string path, IEnumerable<string> parameterFiles)
+    {
+        var format = IsBicep(path) ? "Bicep" : "ARM";
+        var name = IsMain(path) ? RootedPath.Folder(path) : Path.ChangeExtension(path, null);
+        return new(TargetKind.Arm, format, path, name, Evaluate)
+        {
+            Parameters = [.. parameterFiles.Select(file => ParameterSet.OfFile(file, path))],
+            Stated = reading.Stated.Parameters.Intersect(parameterFiles).ToList() is [_, ..] explicitFiles ? explicitFiles : null,
+        };
+    }
+
+    /// <summary>
+    /// Returns true for <c>modules/db.bicep</c> and <c>modules/db/main.bicep</c>, but not for a deeper folder, which may be a
+    /// service.
+    /// </summary>
     private static bool IsInModulesFolder(string path) => path.Split('/').SkipLast(1).TakeLast(2).Contains("modules");
 
     private static bool IsMain(string path) => Path.GetFileNameWithoutExtension(path) is "main" or "azuredeploy";
@@ -99,27 +115,29 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     [GeneratedRegex("""parameters"\s*:\s*\{\s*"\w+"\s*:\s*\{\s*"(value|reference)""")]
     private static partial Regex BareParameters();
 
-    /// <summary>The template that a file of parameters names; else, of those that declare the most of them, the nearest with its name, else the nearest main one.</summary>
+    /// <summary>
+    /// Returns the template that a Bicep parameter file names. For JSON, takes the nearest templates that declare the most of the
+    /// file's parameters, and prefers one whose name is part of the file's name, then a main template.
+    /// </summary>
     private string? TemplateOf(string path, List<string> templates)
     {
         var text = reading.Files.Open(path)!.Text;
-        var fitting = templates
+        var candidates = templates
             .GroupBy(t => Parse(t).Parameters.Count(p => text.Contains($"\"{p.Name}\"", StringComparison.OrdinalIgnoreCase)))
-            .MaxBy(same => same.Key)
+            .MaxBy(group => group.Key)
             ?? Enumerable.Empty<string>();
-        return IsBicep(path)
-            ? RootedPath.Resolve(RootedPath.Folder(path), Parse(path).Head.Using ?? "")
-            : CloudRoot
-                .Nearest(fitting, t => t, path)
-                .MaxBy(t =>
-                    (
-                        Path.GetFileNameWithoutExtension(t) is var stem
-                        && RootedPath.FileName(path).Contains(stem, StringComparison.Ordinal)
-                            ? stem.Length
-                            : 0,
-                        IsMain(t)
-                    )
-                );
+        if (IsBicep(path))
+        {
+            return RootedPath.Resolve(RootedPath.Folder(path), Parse(path).Head.Using ?? "");
+        }
+
+        return CloudRoot.Nearest(candidates, t => t, path).MaxBy(t => (GetNameMatchLength(t), IsMain(t)));
+
+        int GetNameMatchLength(string template)
+        {
+            var name = Path.GetFileNameWithoutExtension(template);
+            return RootedPath.FileName(path).Contains(name, StringComparison.Ordinal) ? name.Length : 0;
+        }
     }
 
     private ArmTemplate Parse(string path) => _parsed.GetOrAdd(path, _ =>

@@ -3,24 +3,24 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.Arm;
 
-/// <summary>A template of the Azure Resource Manager, written in Bicep or in JSON.</summary>
-/// <param name="Path">Its file; null for a public module that the catalogue knows.</param>
+/// <summary>Represents an Azure Resource Manager template written in Bicep or JSON.</summary>
+/// <param name="Path">The template file, or null for a public module that is modeled in the catalog.</param>
 internal sealed record ArmTemplate(string? Path)
 {
     public const string DeploymentType = "Microsoft.Resources/deployments";
 
-    /// <summary>Of a file of parameters: the template that it is for, and the file whose values it takes over.</summary>
+    /// <summary>Gets or sets the paths in the <c>using</c> and <c>extends</c> statements of a parameter file.</summary>
     public (string? Using, string? Extends) Head { get; set; }
 
     public List<ArmParameter> Parameters { get; } = [];
 
-    /// <summary>Variables, and functions as lambdas.</summary>
+    /// <summary>Gets the variables, and the user-defined functions as lambdas.</summary>
     public Dictionary<string, Property> Variables { get; } = [];
 
-    /// <summary>What it takes from other files; the name is null for all of a file.</summary>
+    /// <summary>Gets the imports from other files. The name is null for a wildcard import.</summary>
     public List<(string Alias, string? Name, string File)> Imports { get; } = [];
 
-    /// <summary>Nested ones too.</summary>
+    /// <summary>Gets all resources, including nested ones.</summary>
     public List<ArmResource> Resources { get; } = [];
 
     public Dictionary<string, Property> Outputs { get; } = [];
@@ -30,16 +30,16 @@ internal sealed record ArmTemplate(string? Path)
 
 internal sealed record ArmParameter(string Name, Expression? Default, bool IsSecure, SourcePosition? At);
 
-/// <summary>The declaration of a resource or module.</summary>
-/// <param name="symbol">Its symbolic name, after that of its parent and <c>::</c>.</param>
-/// <param name="type">Of a nested resource only the last segment may be given.</param>
-/// <param name="parent">The resource that it is nested in.</param>
-/// <param name="at">Where it stands.</param>
+/// <summary>Represents the declaration of a resource or module.</summary>
+/// <param name="symbol">The symbolic name. For a nested resource, it is prefixed with the parent's name and <c>::</c>.</param>
+/// <param name="type">The resource type. A nested resource may specify only the last segment.</param>
+/// <param name="parent">The resource that this one is nested in, if any.</param>
+/// <param name="at">The position of the declaration.</param>
 internal sealed class ArmResource(string symbol, string type, ArmResource? parent, SourcePosition? at)
 {
     public string Symbol => symbol;
 
-    /// <summary>True where type and name continue those of its parent.</summary>
+    /// <summary>Gets a value indicating whether the type and name are relative to those of the parent.</summary>
     public bool IsRelative => parent is not null && !type.Contains('.');
 
     public string Type => IsRelative ? $"{parent!.Type}/{type}" : type;
@@ -58,9 +58,9 @@ internal sealed class ArmResource(string symbol, string type, ArmResource? paren
 
     public ObjectExpression Body { get; set; } = new([]);
 
-    /// <summary>Of a module in Bicep: its file, or its name in a registry.</summary>
+    /// <summary>Gets the file path or registry reference of a Bicep module.</summary>
     public string? Source { get; init; }
 
-    /// <summary>Of a nested deployment: its template.</summary>
+    /// <summary>Gets the inline template of a nested deployment.</summary>
     public ArmTemplate? Template { get; init; }
 }

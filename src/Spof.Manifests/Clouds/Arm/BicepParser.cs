@@ -4,7 +4,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.Arm;
 
-/// <summary>Bicep 0.49, templates and files of parameters. Types are passed over: of them only counts whether they allow null.</summary>
+/// <summary>Parses Bicep 0.49 templates and parameter files. Types are skipped, except for their nullability.</summary>
 internal sealed class BicepParser(string text, SourcePosition? start) : ExpressionParser(text, start)
 {
     private readonly ArmTemplate _template = new(start?.Path);
@@ -28,33 +28,28 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
     {
         if (IsInWord(Current))
         {
-            var name = ReadWord();
-            while (TakeHere("::"))
-            {
-                name += "::" + ReadWord();
-            }
-
-            return Take("=>") ? new Lambda([name], ReadExpression())
-                : !StartsLine && Take("(") ? new Call(name, [.. ReadItems(")", ReadExpression)])
-                : new Variable(name);
+            return ReadIdentifierExpression();
         }
 
         if (Take("("))
         {
-            var inside = ReadItems(")", ReadExpression);
-            return Take("=>") ? new Lambda([.. inside.OfType<Variable>().Select(v => v.Name)], ReadExpression())
-                : inside is [var only] ? only
-                : throw Expected("'=>'");
+            return ReadParenthesizedOrLambda();
         }
 
-        return Current is '\'' or '$' ? ReadString()
-            : Current == '{' ? ReadObject(null)
-            : !Take("[") ? throw Expected("an expression")
-            : Take("for") ? Before(new For(ReadLoop(), ReadExpression()), "]")
-            : new ListExpression(ReadItems("]", () => Take("...") ? new Spread(ReadExpression()) : ReadExpression()));
+        if (Current is '\'' or '$')
+        {
+            return ReadString();
+        }
+
+        if (Current == '{')
+        {
+            return ReadObject(null);
+        }
+
+        return Take("[") ? ReadArrayOrLoop() : throw Expected("an expression");
     }
 
-    /// <summary>After one safe access the rest of the chain is safe. A method is a function whose name begins with a dot.</summary>
+    /// <summary>Reads a chain of member and index accesses. After one safe access (<c>.?</c>), the rest is also safe.</summary>
     protected override Expression ReadAccesses(Expression target)
     {
         var isSafe = false;
@@ -64,19 +59,13 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
             {
                 isSafe |= Take("?");
                 var name = ReadWord();
-                target =
-                    !TakeHere("(") ? new MemberAccess(target, new Literal(name), isSafe)
-                    : target is Variable { Name: "sys" or "az" } ? new Call(name, [.. ReadItems(")", ReadExpression)])
-                    : new Call("." + name, [target, .. ReadItems(")", ReadExpression)]);
+                target = TakeHere("(") ? ReadMethodCall(target, name) : new MemberAccess(target, new Literal(name), isSafe);
             }
             else if (!StartsLine && Take("["))
             {
                 isSafe |= Take("?");
-                target = new MemberAccess(
-                    target,
-                    Before(Take("^") ? new Call("-", new Call("length", target), ReadExpression()) : ReadExpression(), "]"),
-                    isSafe
-                );
+                var index = Take("^") ? new Call("-", new Call("length", target), ReadExpression()) : ReadExpression();
+                target = new MemberAccess(target, Before(index, "]"), isSafe);
             }
             else if (StartsLine || Sees("!=") || Sees("!~") || !Take("!"))
             {
@@ -85,6 +74,50 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         }
     }
 
+    /// <summary>Reads a variable, a function call, or a lambda with one parameter.</summary>
+    private Expression ReadIdentifierExpression()
+    {
+        var name = ReadWord();
+        while (TakeHere("::"))
+        {
+            name += "::" + ReadWord();
+        }
+
+        if (Take("=>"))
+        {
+            return new Lambda([name], ReadExpression());
+        }
+
+        return !StartsLine && Take("(") ? new Call(name, [.. ReadItems(")", ReadExpression)]) : new Variable(name);
+    }
+
+    private Expression ReadParenthesizedOrLambda()
+    {
+        var items = ReadItems(")", ReadExpression);
+        if (Take("=>"))
+        {
+            return new Lambda([.. items.OfType<Variable>().Select(v => v.Name)], ReadExpression());
+        }
+
+        return items is [var only] ? only : throw Expected("'=>'");
+    }
+
+    private Expression ReadArrayOrLoop()
+    {
+        if (Take("for"))
+        {
+            return Before(new For(ReadLoop(), ReadExpression()), "]");
+        }
+
+        return new ListExpression(ReadItems("]", () => Take("...") ? new Spread(ReadExpression()) : ReadExpression()));
+    }
+
+    /// <summary>Reads the arguments of a method, which is represented as a function whose name starts with a dot.</summary>
+    private Call ReadMethodCall(Expression target, string name) =>
+        target is Variable { Name: "sys" or "az" }
+            ? new Call(name, [.. ReadItems(")", ReadExpression)])
+            : new Call("." + name, [target, .. ReadItems(")", ReadExpression)]);
+
     private void ReadDeclaration()
     {
         var (isSecure, at, keyword) = (ReadDecorators().Contains("secure"), Here(), ReadWord());
@@ -92,23 +125,13 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         {
             case "param":
                 var (name, isNullable) = (ReadWord(), SkipType());
-                _template.Parameters.Add(
-                    new(
-                        name,
-                        Take("=") ? ReadExpression()
-                            : isNullable ? new Literal(Value.Null)
-                            : null,
-                        isSecure,
-                        at
-                    )
-                );
+                var implicitDefault = isNullable ? new Literal(Value.Null) : null;
+                _template.Parameters.Add(new(name, Take("=") ? ReadExpression() : implicitDefault, isSecure, at));
                 break;
             case "var" or "output":
-                (keyword == "var" ? _template.Variables : _template.Outputs)[Before(ReadTypedName(), "=")] = new(
-                    null,
-                    ReadExpression(),
-                    at
-                );
+                var declarations = keyword == "var" ? _template.Variables : _template.Outputs;
+                var declaredName = Before(ReadTypedName(), "=");
+                declarations[declaredName] = new(null, ReadExpression(), at);
                 break;
             case "func":
                 var (function, parameters) = (Before(ReadWord(), "("), ReadItems(")", ReadTypedName));
@@ -174,17 +197,19 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         return name;
     }
 
-    /// <returns>True where it allows null.</returns>
+    /// <summary>Skips a type expression and returns whether the type is nullable.</summary>
     private bool SkipType()
     {
         var (last, open) = (' ', 0);
         while (Peek() != '\0' && (open > 0 || Current == '|' || !(StartsLine || Current is '=' or ',' or ')')))
         {
             last = Current;
-            open +=
-                last is '{' or '[' or '(' ? 1
-                : last is '}' or ']' or ')' ? -1
-                : 0;
+            open += last switch
+            {
+                '{' or '[' or '(' => 1,
+                '}' or ']' or ')' => -1,
+                _ => 0,
+            };
             if (last == '\'')
             {
                 ReadString();
@@ -204,21 +229,23 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         return new(names.ElementAtOrDefault(1), names.FirstOrDefault(""), Before(ReadExpression(), ":"));
     }
 
-    /// <summary>A nested resource takes over the condition of its parent; one that only names its parent does not.</summary>
+    /// <summary>
+    /// Reads a resource or module. A nested resource inherits its parent's condition; one with a <c>parent</c> property does not.
+    /// </summary>
     private ArmResource ReadResource(bool isModule, ArmResource? parent, SourcePosition? at)
     {
-        var (symbol, type) = (ReadWord(), ReadName());
-        var resource = new ArmResource(
-            parent is null ? symbol : $"{parent.Symbol}::{symbol}",
-            isModule ? ArmTemplate.DeploymentType : type.Split('@')[0],
-            parent,
-            at
-        )
+        var (symbol, typeOrSource) = (ReadWord(), ReadName());
+        var qualifiedSymbol = parent is null ? symbol : $"{parent.Symbol}::{symbol}";
+        var type = isModule ? ArmTemplate.DeploymentType : typeOrSource.Split('@')[0];
+        var isExisting = Before(Take("existing"), "=");
+        var loop = Take("[") && Take("for") ? ReadLoop() : null;
+        var condition = Take("if") ? ReadExpression() : new Literal(true);
+        var resource = new ArmResource(qualifiedSymbol, type, parent, at)
         {
-            Source = isModule ? type : null,
-            IsExisting = Before(Take("existing"), "="),
-            Loop = Take("[") && Take("for") ? ReadLoop() : null,
-            Condition = new Call("&&", parent?.Condition ?? new Literal(true), Take("if") ? ReadExpression() : new Literal(true)),
+            Source = isModule ? typeOrSource : null,
+            IsExisting = isExisting,
+            Loop = loop,
+            Condition = new Call("&&", parent?.Condition ?? new Literal(true), condition),
         };
         resource.Body = ReadObject(resource);
         _template.Resources.Add(resource.Loop is null ? resource : Before(resource, "]"));
@@ -231,15 +258,12 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         return new([.. ReadItems("}", () => ReadProperty(owner)).OfType<Property>()]);
     }
 
-    /// <summary>Null for a nested resource.</summary>
+    /// <summary>Reads an object property, or reads a nested resource and returns null.</summary>
     private Property? ReadProperty(ArmResource? owner)
     {
         ReadDecorators();
         var at = Here();
-        var key =
-            Take("...") ? null
-            : Current == '\'' ? ReadString()
-            : new Literal(ReadWord());
+        var key = Take("...") ? null : ReadPropertyKey();
         if (owner is null || key is not Literal { Value.Data: "resource" } || Sees(":"))
         {
             return new(key is null ? null : Before(key, ":"), ReadExpression(), at);
@@ -249,11 +273,16 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         return null;
     }
 
-    /// <summary>A text of several lines has no escapes; it interpolates after as many dollars as stand before it.</summary>
+    private Expression ReadPropertyKey() => Current == '\'' ? ReadString() : new Literal(ReadWord());
+
+    /// <summary>
+    /// Reads a string. A multi-line string has no escapes, and its interpolations start with as many dollar signs as precede it.
+    /// </summary>
     private Expression ReadString()
     {
         var (at, dollars, isBlock) = (Here(), ReadWhile(c => c == '$'), TakeHere("'''"));
-        var (opening, closing) = !isBlock ? ("${", "'") : (dollars == "" ? "\0" : dollars + "{", "'''");
+        var blockOpening = dollars == "" ? "\0" : dollars + "{";
+        var (opening, closing) = isBlock ? (blockOpening, "'''") : ("${", "'");
         var (parts, literal) = (new List<Expression>(), new StringBuilder());
         TakeHere(isBlock ? "\n" : "'");
         while ((isBlock && Rest.StartsWith("''''")) || !TakeHere(closing))
@@ -267,9 +296,13 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
             {
                 throw Expected("the end of the string");
             }
+            else if (!isBlock && TakeHere("\\"))
+            {
+                literal.Append(ReadEscape());
+            }
             else
             {
-                _ = !isBlock && TakeHere("\\") ? literal.Append(ReadEscape()) : literal.Append(Text[Index++]);
+                literal.Append(Text[Index++]);
             }
         }
 
@@ -277,11 +310,22 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         return parts is [var only] ? only : new Call(Call.Interpolate, [.. parts]);
     }
 
-    private string ReadEscape() =>
-        TakeHere("u{") ? Before(CodePoint(ReadWhile(char.IsAsciiHexDigit)), "}")
-        : TakeHere("n") ? "\n"
-        : TakeHere("r") ? "\r"
-        : TakeHere("t") ? "\t"
-        : Current is '\\' or '\'' or '$' ? $"{Text[Index++]}"
-        : throw Expected("an escape sequence");
+    private string ReadEscape()
+    {
+        if (TakeHere("u{"))
+        {
+            return Before(CodePoint(ReadWhile(char.IsAsciiHexDigit)), "}");
+        }
+
+        var escaped = Current switch
+        {
+            'n' => "\n",
+            'r' => "\r",
+            't' => "\t",
+            '\\' or '\'' or '$' => $"{Current}",
+            _ => throw Expected("an escape sequence"),
+        };
+        Index++;
+        return escaped;
+    }
 }

@@ -4,9 +4,9 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.Catalogue;
 
-/// <summary>What the catalogue says of one type of resource.</summary>
-/// <param name="Service">The service that the type stands for in its format.</param>
-/// <param name="Layers">The blocks that give its facts: that of the type, that of the service, the defaults.</param>
+/// <summary>Represents the catalog entry for one resource type.</summary>
+/// <param name="Service">The cloud service that the resource type belongs to.</param>
+/// <param name="Layers">The blocks that define the facts, in order of precedence: type, service, defaults.</param>
 internal sealed record CatalogueRow(string Service, params HclBlock[] Layers)
 {
     public IEnumerable<(string Concept, Expression Holds)> Checks =>
@@ -18,7 +18,7 @@ internal sealed record CatalogueRow(string Service, params HclBlock[] Layers)
         Array.Find(Layers, layer => layer.Attributes.ContainsKey(name))?.Attributes[name].Value;
 }
 
-/// <summary>The types of cloud resources that the tool knows, and the concepts by which they are judged: the files in <c>Data</c>.</summary>
+/// <summary>Provides the supported cloud resource types and their checks, from the embedded files in <c>Data</c>.</summary>
 internal static class ResourceCatalogue
 {
     private static readonly HclBlock All = Parse(
@@ -41,11 +41,11 @@ internal static class ResourceCatalogue
 
     public static Dictionary<string, HclBlock> Concepts { get; } = All.All("concept").ToDictionary(concept => concept.Name);
 
-    /// <summary>A region as Azure's API spells it; null where it is not known.</summary>
+    /// <summary>Returns a region name in the form that the Azure API uses, or null if it is unknown.</summary>
     public static string? RegionName(Value region) =>
         region.Unknown is null ? region.Text?.Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant() : null;
 
-    /// <summary>A region that is not known is taken to have zones.</summary>
+    /// <summary>Returns whether a region has availability zones. An unknown region is assumed to have them.</summary>
     public static bool HasZones(Value region) =>
         RegionName(region) is not { } name
         || !((ListExpression)All.Attributes["regions_without_zones"].Value).Items.Any(item => ((Literal)item).Value.Text == name);

@@ -7,7 +7,7 @@ using Spof.Text;
 
 namespace Spof.Manifests.Clouds.Catalogue;
 
-/// <summary>The resources of one target that the catalogue knows, and which of them a text refers to.</summary>
+/// <summary>Indexes the cataloged resources of one target and resolves references to them.</summary>
 internal sealed partial class ResourceIndex
 {
     private readonly Symbols _symbols;
@@ -18,7 +18,7 @@ internal sealed partial class ResourceIndex
     private readonly Dictionary<(string, string), ILookup<object?, KnownResource>> _users = [];
     private ILookup<string, (string Pattern, KnownResource Resource)>? _hosts;
 
-    /// <summary>A resource of Azure that is declared twice is one.</summary>
+    /// <summary>Creates the index. An Azure resource that is declared twice is indexed once.</summary>
     public ResourceIndex(IEnumerable<CloudResource> resources, Evaluation evaluation)
     {
         (_symbols, _secrets) = (evaluation.Symbols, evaluation.Secrets);
@@ -31,36 +31,21 @@ internal sealed partial class ResourceIndex
         ];
         _byService = All.ToLookup(r => r.Row.Service);
 
-        // In the plan of what is deployed already, ids stand in the place of references.
-        _byKey = All.SelectMany(
-                r =>
-                    new[]
-                    {
-                        r.Resource.Key,
-                        KeyByName(r.Resource.Type, r["name"].Text),
-                        r.Resource.Properties["id"].Text,
-                        r.Resource.Properties["arn"].Text,
-                    }
-                        .OfType<string>()
-                        .Select(key => _secrets.Reveal(key))
-                        .Distinct(),
-                (r, key) => (r, key)
-            )
-            .ToLookup(p => p.key, p => p.r);
+        _byKey = All.SelectMany(GetKeys, (resource, key) => (resource, key)).ToLookup(p => p.key, p => p.resource);
     }
 
     public List<KnownResource> All { get; }
 
-    /// <summary>The key by which a data source asks for a resource.</summary>
+    /// <summary>Creates the key by which a Terraform data source looks up a resource by name.</summary>
     public static string KeyByName(string type, string? name) => $"{type} named {name}";
 
-    /// <summary>Words that may be hosts, with marks in them.</summary>
+    /// <summary>Matches tokens that may be host names, including placeholders for unknown values.</summary>
     [GeneratedRegex($@"(?:[\w.-]|{Symbols.MarkPattern})+")]
     public static partial Regex HostLike();
 
     public IEnumerable<KnownResource> OfService(string service) => _byService[service];
 
-    /// <summary>The resources whose attributes stand in a text, or whose id it is.</summary>
+    /// <summary>Returns the resources whose attributes appear in a text, or whose ID is the text.</summary>
     public IEnumerable<KnownResource> MentionedIn(string text, KnownResource from) =>
         _symbols
             .In(text)
@@ -70,7 +55,7 @@ internal sealed partial class ResourceIndex
             .Select(key => WithKey(key, from))
             .OfType<KnownResource>();
 
-    /// <summary>A child that the catalogue does not know stands for its parent.</summary>
+    /// <summary>Returns the resource with a key, or null. The key of an uncataloged child resolves to its parent.</summary>
     public KnownResource? WithKey(string? key, KnownResource? from)
     {
         key = _secrets.Reveal(key);
@@ -87,7 +72,7 @@ internal sealed partial class ResourceIndex
             _byService[service].ToLookup(r => _secrets.Reveal(r["name"].Text), StringComparer.OrdinalIgnoreCase)
         )[_secrets.Reveal(name)];
 
-    /// <summary>The resources of a service of which a fact holds another resource.</summary>
+    /// <summary>Returns the resources of a service whose specified fact refers to the specified resource.</summary>
     public IEnumerable<KnownResource> Users(string service, string fact, KnownResource used) =>
         _users.GetOrAdd((service, fact), _ =>
             _byService[service]
@@ -96,34 +81,52 @@ internal sealed partial class ResourceIndex
                 .ToLookup(p => p.Data, p => p.r)
         )[used];
 
-    /// <summary>The resource that answers to a host. In a pattern a star stands for any text, and a last step "?" for one that is not known.</summary>
+    /// <summary>
+    /// Returns the resource that a host name resolves to, or null. In a catalog host pattern, <c>*</c> matches any text and a
+    /// final <c>?</c> matches an unknown DNS label.
+    /// </summary>
     public KnownResource? WithHost(string host)
     {
-        _hosts ??= All.SelectMany(r => r.ListOf("hosts"), (r, own) => (Pattern: _secrets.Reveal(own.Text) ?? "", r))
-            .ToLookup(h => h.Pattern.Split('.').FirstOrDefault(step => step != "*", ""), StringComparer.OrdinalIgnoreCase);
+        _hosts ??= All.SelectMany(r => r.ListOf("hosts"), (r, pattern) => (Pattern: _secrets.Reveal(pattern.Text) ?? "", r))
+            .ToLookup(h => h.Pattern.Split('.').FirstOrDefault(label => label != "*", ""), StringComparer.OrdinalIgnoreCase);
         host = _secrets.Reveal(host);
-        var steps = host.Split('.');
-        return steps
-            .Take(2)
-            .Where(step => step != "")
-            .SelectMany(step => _hosts[step])
-            .FirstOrDefault(h =>
-                h.Pattern.EndsWith('?')
-                    ? Symbols.HasMark(steps[^1])
-                        && host[..^steps[^1].Length].Equals(h.Pattern[..^1], StringComparison.OrdinalIgnoreCase)
-                    : FileSystemName.MatchesSimpleExpression(h.Pattern.TrimEnd('.'), host)
-            )
-            .Resource;
+        var labels = host.Split('.');
+        var candidates = labels.Take(2).Where(label => label != "").SelectMany(label => _hosts[label]);
+        return candidates.FirstOrDefault(candidate => MatchesHost(candidate.Pattern)).Resource;
+
+        bool MatchesHost(string pattern) =>
+            pattern.EndsWith('?')
+                ? Symbols.HasMark(labels[^1])
+                    && host[..^labels[^1].Length].Equals(pattern[..^1], StringComparison.OrdinalIgnoreCase)
+                : FileSystemName.MatchesSimpleExpression(pattern.TrimEnd('.'), host);
     }
 
-    /// <summary>What an address leads to: by its host, else by the resources whose attributes it is made of.</summary>
-    public IEnumerable<KnownResource> Addressed(Value address, KnownResource from) =>
-        address.Data is KnownResource resource
-            ? [resource]
-            : HostLike()
-                .Matches(_secrets.Reveal(address.Text) ?? "")
-                .Where(word => word.Value.Contains('.'))
-                .Select(word => WithHost(word.Value))
-                .OfType<KnownResource>()
-                .Union(MentionedIn(address.Text ?? "", from));
+    /// <summary>Returns the resources that an address refers to, by host name or by the resource attributes in it.</summary>
+    public IEnumerable<KnownResource> Addressed(Value address, KnownResource from)
+    {
+        if (address.Data is KnownResource resource)
+        {
+            return [resource];
+        }
+
+        return HostLike()
+            .Matches(_secrets.Reveal(address.Text) ?? "")
+            .Where(match => match.Value.Contains('.'))
+            .Select(match => WithHost(match.Value))
+            .OfType<KnownResource>()
+            .Union(MentionedIn(address.Text ?? "", from));
+    }
+
+    private IEnumerable<string> GetKeys(KnownResource entry)
+    {
+        // A plan for resources that are already deployed contains their IDs instead of references.
+        string?[] keys =
+        [
+            entry.Resource.Key,
+            KeyByName(entry.Resource.Type, entry["name"].Text),
+            entry.Resource.Properties["id"].Text,
+            entry.Resource.Properties["arn"].Text,
+        ];
+        return keys.OfType<string>().Select(key => _secrets.Reveal(key)).Distinct();
+    }
 }

@@ -6,61 +6,53 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.CloudFormation;
 
-/// <summary>The templates of CloudFormation, SAM and the output of the CDK in a tree, and their parameters.</summary>
+/// <summary>Finds CloudFormation, SAM and CDK-generated templates and their parameter files.</summary>
 internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> files, ManifestReading reading)
 {
     private readonly List<string> _templates = [.. files.Select(f => f.Path)];
 
-    /// <summary>Files of other tools, such as the Serverless Framework, hold resources further down.</summary>
+    /// <summary>Returns whether a file is a template. Serverless Framework files, whose resources are nested, are not.</summary>
     public static bool IsTemplate(ManifestFile file) =>
         (
             file.Text.Contains("AWSTemplateFormatVersion", StringComparison.Ordinal)
             || (file.Text.Contains("AWS::", StringComparison.Ordinal) && ResourceType().IsMatch(file.Text))
         ) && (TextLines.HasKey(file.Text, "Resources") || file.Text.Contains("\"Resources\"", StringComparison.Ordinal));
 
-    /// <summary>All templates; those that another one nests show only when that is evaluated.</summary>
+    /// <summary>
+    /// Returns a root for every template. Nested templates are recognized later, when their parent is evaluated.
+    /// </summary>
     public IEnumerable<CloudRoot> Roots()
     {
-        var parameters = reading
+        var parameterFilesByTemplate = reading
             .Files.Paths.Where(path => files.Count > 0 && (FileNames.IsJson(path) || FileNames.IsYaml(path)))
             .Except(_templates)
             .Select(reading.Files.Open)
             .OfType<ManifestFile>()
-            .Where(f =>
-                FileNames.IsJson(f.Name)
-                    ? ParameterFile().IsMatch(f.Text)
-                    : f.Text.Contains("template-file-path", StringComparison.Ordinal)
-            )
+            .Where(IsParameterFile)
             .SelectMany(TemplatesOf, (f, template) => (f.Path, template))
             .ToLookup(p => p.template, p => p.Path);
-        return files.Select(file => new CloudRoot(
-            TargetKind.CloudFormation,
-            "CloudFormation",
-            file.Path,
-            Path.ChangeExtension(file.Path, null).Replace(".template", "", StringComparison.Ordinal),
-            Evaluate
-        )
+        return files.Select(file => CreateRoot(file, parameterFilesByTemplate[file.Path]));
+    }
+
+    private CloudRoot CreateRoot(ManifestFile template, IEnumerable<string> parameterFiles)
+    {
+        var name = Path.ChangeExtension(template.Path, null).Replace(".template", "", StringComparison.Ordinal);
+        return new(TargetKind.CloudFormation, "CloudFormation", template.Path, name, Evaluate)
         {
             Parameters =
             [
-                .. parameters[file.Path].Select(path => ParameterSet.OfFile(path, file.Path)),
-                .. SamOverrides(reading.Files.Open(RootedPath.Join(file.Folder, "samconfig.toml"))),
-                .. from environment in reading
-                    .Files.Open(RootedPath.Join(file.Folder, "samconfig.yaml"))
-                    ?.Yaml.Documents.SelectMany(d => d.Entries)
-                    ?? []
-                from command in environment.Value.Entries
-                let overrides = command.Value.Find("parameters", "parameter_overrides")
-                where command.Key is "deploy" or "global" && overrides is not null
-                select SamSet(
-                    environment.Key,
-                    overrides.Text ?? string.Join(' ', overrides.Items.Select(item => item.Text)),
-                    overrides.At
-                ),
+                .. parameterFiles.Select(path => ParameterSet.OfFile(path, template.Path)),
+                .. SamOverrides(reading.Files.Open(RootedPath.Join(template.Folder, "samconfig.toml"))),
+                .. ReadSamYamlOverrides(reading.Files.Open(RootedPath.Join(template.Folder, "samconfig.yaml"))),
             ],
-            Stated = reading.Stated.Parameters.Intersect(parameters[file.Path]).ToList() is [_, ..] stated ? stated : null,
-        });
+            Stated = reading.Stated.Parameters.Intersect(parameterFiles).ToList() is [_, ..] explicitFiles ? explicitFiles : null,
+        };
     }
+
+    private static bool IsParameterFile(ManifestFile file) =>
+        FileNames.IsJson(file.Name)
+            ? ParameterFile().IsMatch(file.Text)
+            : file.Text.Contains("template-file-path", StringComparison.Ordinal);
 
     [GeneratedRegex("""Type["']?\s*:\s*["']?AWS::""")]
     private static partial Regex ResourceType();
@@ -77,35 +69,55 @@ internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> 
     [GeneratedRegex("""\A\s*\[\s*"\w+=|"Parameter(Key|s)"\s*:""")]
     private static partial Regex ParameterFile();
 
-    /// <summary>As the command line of AWS, CodePipeline or Git sync take them.</summary>
-    private static Value ValuesIn(YamlNode? document) =>
-        (document is null ? Value.Null : YamlConversion.Plain.ToValue(document)) is var all
-        && all["Parameters"].Or(all) is { IsList: true } list
-            ? Value.MapOf(
-                list.Items.Select(item =>
-                    item.Text?.Split('=', 2) is [var name, var text]
-                        ? (name, item with { Data = text })
-                        : (item["ParameterKey"].Text ?? "", item["ParameterValue"])
-                )
-            )
-            : all["Parameters"].Or(all["parameters"]);
-
-    /// <summary>Of the templates that declare the most of its parameters, those with its name, else the nearest.</summary>
-    private IEnumerable<string> TemplatesOf(ManifestFile parameters)
+    /// <summary>Reads a parameter file in the format of the AWS CLI, CodePipeline or Git sync.</summary>
+    private static Value ValuesIn(YamlNode? document)
     {
-        var names = ValuesIn(
-            YamlReader.Read(parameters.Path, parameters.Text.Replace('\t', ' ')).Documents.FirstOrDefault()
-        ).Entries.Keys;
-        var fitting = files
+        var root = document is null ? Value.Null : YamlConversion.Plain.ToValue(document);
+        if (root["Parameters"].Or(root) is not { IsList: true } list)
+        {
+            return root["Parameters"].Or(root["parameters"]);
+        }
+
+        return Value.MapOf(
+            list.Items.Select(item =>
+                item.Text?.Split('=', 2) is [var name, var text]
+                    ? (name, item with { Data = text })
+                    : (item["ParameterKey"].Text ?? "", item["ParameterValue"])
+            )
+        );
+    }
+
+    /// <summary>
+    /// Returns the nearest templates that mention a parameter of a file, preferring those whose name is part of the file's name.
+    /// </summary>
+    private IEnumerable<string> TemplatesOf(ManifestFile parameterFile)
+    {
+        var document = YamlReader.Read(parameterFile.Path, parameterFile.Text.Replace('\t', ' ')).Documents.FirstOrDefault();
+        var names = ValuesIn(document).Entries.Keys;
+        var candidates = files
             .Where(f =>
                 names.Count == 0
-                    ? parameters.Yaml.Break is not null
+                    ? parameterFile.Yaml.Break is not null
                     : names.Any(name => f.Text.Contains(name, StringComparison.Ordinal))
             )
             .ToList();
-        var named = fitting.FindAll(f => parameters.Name.Contains(f.Name.Split('.')[0], StringComparison.OrdinalIgnoreCase));
-        return CloudRoot.Nearest((named.Count > 0 ? named : fitting).Select(f => f.Path), path => path, parameters.Path);
+        var nameMatches = candidates.FindAll(f =>
+            parameterFile.Name.Contains(f.Name.Split('.')[0], StringComparison.OrdinalIgnoreCase)
+        );
+        var preferred = nameMatches.Count > 0 ? nameMatches : candidates;
+        return CloudRoot.Nearest(preferred.Select(f => f.Path), path => path, parameterFile.Path);
     }
+
+    private static IEnumerable<ParameterSet> ReadSamYamlOverrides(ManifestFile? file) =>
+        from environment in file?.Yaml.Documents.SelectMany(d => d.Entries) ?? []
+        from command in environment.Value.Entries
+        let overrides = command.Value.Find("parameters", "parameter_overrides")
+        where command.Key is "deploy" or "global" && overrides is not null
+        select SamSet(
+            environment.Key,
+            overrides.Text ?? string.Join(' ', overrides.Items.Select(item => item.Text)),
+            overrides.At
+        );
 
     private static IEnumerable<ParameterSet> SamOverrides(ManifestFile? file) =>
         from match in file is null ? [] : Overrides().Matches(file.Text).ToArray()

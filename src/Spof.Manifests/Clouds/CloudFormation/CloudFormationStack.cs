@@ -4,7 +4,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.CloudFormation;
 
-/// <summary>One stack of a template, with the transforms of SAM's globals and of the language extensions.</summary>
+/// <summary>Evaluates one CloudFormation stack, including SAM globals and the language extensions transform.</summary>
 internal sealed partial class CloudFormationStack
 {
     private const int MostZones = 6;
@@ -20,11 +20,11 @@ internal sealed partial class CloudFormationStack
     private readonly LazyObject _nested;
     private readonly Dictionary<string, Entry> _resources = [];
 
-    /// <param name="deployment">What it is, or is nested in.</param>
-    /// <param name="templates">Paths of all templates.</param>
-    /// <param name="paths">Its template, after those of the stacks around it.</param>
-    /// <param name="name">Its name, after those of the stacks around it.</param>
-    /// <param name="inputs">Its parameters by name.</param>
+    /// <param name="deployment">The deployment that the stack belongs to.</param>
+    /// <param name="templates">The paths of all scanned templates.</param>
+    /// <param name="paths">The template paths of the enclosing stacks, followed by the path of this stack's template.</param>
+    /// <param name="name">The stack name, prefixed with the names of the enclosing stacks.</param>
+    /// <param name="inputs">The parameter values by name.</param>
     public CloudFormationStack(
         CloudDeployment deployment,
         IReadOnlyCollection<string> templates,
@@ -33,24 +33,21 @@ internal sealed partial class CloudFormationStack
         Value inputs
     )
     {
-        (_deployment, _evaluation, _templates, _template, _name) = (
-            deployment,
-            deployment.Evaluation,
-            templates,
-            deployment.Document(paths[^1]),
-            name
-        );
+        _deployment = deployment;
+        _evaluation = deployment.Evaluation;
+        _templates = templates;
+        _template = deployment.Document(paths[^1]);
+        _name = name;
         (_parameters, _conditions, _outputs, _nested) = (new(_evaluation), new(_evaluation), new(_evaluation), new(_evaluation));
         _evaluation.Budget.Spend(1000);
         Section("Parameters").ForEach(p => _parameters.Declare(p.Key, p.At, () => Input(p, inputs[p.Key])));
         Section("Conditions").ForEach(c => _conditions.Declare(c.Key, c.At, () => Evaluate(c.Node, c.Scope)));
         Section("Outputs").ForEach(o => _outputs.Declare(o.Key, o.At, () => Evaluate(o.Node["Value"], o.Scope)));
         Section("Resources").ForEach(r => _resources[r.Key] = r);
-        foreach (
-            var stack in _resources.Values.Where(r =>
-                r.Node["Type"]?.Text is "AWS::CloudFormation::Stack" or "AWS::Serverless::Application"
-            )
-        )
+        var nestedStacks = _resources.Values.Where(r =>
+            r.Node["Type"]?.Text is "AWS::CloudFormation::Stack" or "AWS::Serverless::Application"
+        );
+        foreach (var stack in nestedStacks)
         {
             _nested.Declare(stack.Key, stack.At, () => Nest(stack, paths));
         }
@@ -63,7 +60,7 @@ internal sealed partial class CloudFormationStack
 
     private Symbols Symbols => _evaluation.Symbols;
 
-    /// <summary>Adds its resources, and those of the stacks in it, to the deployment.</summary>
+    /// <summary>Adds the resources of this stack and of its nested stacks to the deployment.</summary>
     public void DeclareResources(Doubt? existence = null)
     {
         CheckRulesAndMacros();
@@ -73,63 +70,66 @@ internal sealed partial class CloudFormationStack
             .ToList();
         foreach (var (resource, stack) in deployed)
         {
-            var doubt = ConditionOf(resource).Unknown ?? existence;
-            _evaluation.Try(
-                resource.At,
-                stack is not null
-                    ? () => (stack.Data as CloudFormationStack)?.DeclareResources(doubt)
-                    : () =>
-                    {
-                        var type = resource.Node["Type"]?.Text ?? throw Operands.Wanted("a resource with a type");
-                        var globals = Evaluate(
-                            type.Split("::") is [_, "Serverless", var kind] ? _template.Find("Globals", kind) : null,
-                            null
-                        );
-                        var label = resource.Node.Find("Metadata", "aws:cdk:path")?.Text?.Split('/')
-                            is [_, .. { Length: > 0 } steps, _]
-                            ? string.Join('-', steps)
-                            : resource.Key;
-                        var setUp = resource.Node.Find("Metadata", "AWS::CloudFormation::Init") is { } init
-                            ? Value.MapOf(("Metadata", Evaluate(init, resource.Scope)))
-                            : Value.Null;
-                        var properties = Over(globals.Or(setUp), Evaluate(resource.Node["Properties"], resource.Scope));
-                        _deployment.Add(
-                            new(
-                                KeyOf(resource.Key),
-                                $"cfn:{_name}/{resource.Key}",
-                                type,
-                                string.Join('/', _name.Split('/').Skip(1).Append(label)),
-                                resource.At,
-                                properties
-                            )
-                            {
-                                Existence = doubt,
-                            }
-                        );
-                    }
-            );
+            var uncertainty = ConditionOf(resource).Unknown ?? existence;
+            if (stack is null)
+            {
+                _evaluation.Try(resource.At, () => DeclareResource(resource, uncertainty));
+            }
+            else
+            {
+                _evaluation.Try(resource.At, () => (stack.Data as CloudFormationStack)?.DeclareResources(uncertainty));
+            }
         }
     }
 
-    /// <summary>Maps are merged with the globals, lists joined with them.</summary>
-    private static Value Over(Value global, Value own) =>
-        global.IsObject && own.IsObject ? Operands.Merge([global, own], Over)
-        : global.IsList && own.IsList ? own with { Data = global.Items.Concat(own.Items).ToList() }
-        : own.Or(global);
+    /// <summary>Applies SAM globals to a value: maps are merged, lists are concatenated, and scalars override.</summary>
+    private static Value Over(Value global, Value local)
+    {
+        if (global.IsObject && local.IsObject)
+        {
+            return Operands.Merge([global, local], Over);
+        }
+
+        return global.IsList && local.IsList ? local with { Data = global.Items.Concat(local.Items).ToList() } : local.Or(global);
+    }
 
     [GeneratedRegex(@"([$&])\{([^{}]*)\}")]
     private static partial Regex Placeholder();
 
-    /// <summary>Puts the items of the loops around a name into it.</summary>
-    private static string WithItems(string name, Scope? scope) =>
-        scope is null
-            ? name
-            : Placeholder()
-                .Replace(name, m =>
-                    scope.Find(m.Groups[2].Value)?.Text is { } item
-                        ? string.Concat(item.Where(c => m.Value[0] == '$' || char.IsAsciiLetterOrDigit(c)))
-                        : m.Value
-                );
+    /// <summary>Replaces the <c>Fn::ForEach</c> variables in a name. <c>&amp;{…}</c> keeps only letters and digits.</summary>
+    private static string WithItems(string name, Scope? scope)
+    {
+        if (scope is null)
+        {
+            return name;
+        }
+
+        return Placeholder()
+            .Replace(name, match =>
+                scope.Find(match.Groups[2].Value)?.Text is { } item
+                    ? string.Concat(item.Where(c => match.Value[0] == '$' || char.IsAsciiLetterOrDigit(c)))
+                    : match.Value
+            );
+    }
+
+    private void DeclareResource(Entry resource, Doubt? existence)
+    {
+        var type = resource.Node["Type"]?.Text ?? throw Operands.Wanted("a resource with a type");
+        var globals = Evaluate(type.Split("::") is [_, "Serverless", var kind] ? _template.Find("Globals", kind) : null, null);
+        var cdkPath = resource.Node.Find("Metadata", "aws:cdk:path")?.Text?.Split('/');
+        var label = cdkPath is [_, .. { Length: > 0 } constructs, _] ? string.Join('-', constructs) : resource.Key;
+        var initMetadata = resource.Node.Find("Metadata", "AWS::CloudFormation::Init") is { } init
+            ? Value.MapOf(("Metadata", Evaluate(init, resource.Scope)))
+            : Value.Null;
+        var properties = Over(globals.Or(initMetadata), Evaluate(resource.Node["Properties"], resource.Scope));
+        var qualifiedLabel = string.Join('/', _name.Split('/').Skip(1).Append(label));
+        _deployment.Add(
+            new(KeyOf(resource.Key), $"cfn:{_name}/{resource.Key}", type, qualifiedLabel, resource.At, properties)
+            {
+                Existence = existence,
+            }
+        );
+    }
 
     private string KeyOf(string logicalId) => $"{_deployment.Root.Path} {_name}/{logicalId}";
 
@@ -144,51 +144,60 @@ internal sealed partial class CloudFormationStack
 
     private void CheckRulesAndMacros()
     {
-        foreach (
-            var rule in Section("Rules").Select(r => Evaluate(r.Node, null)).Where(r => r["RuleCondition"].Data is null or true)
-        )
+        var activeRules = Section("Rules")
+            .Select(r => Evaluate(r.Node, null))
+            .Where(r => r["RuleCondition"].Data is null or true);
+        foreach (var rule in activeRules)
         {
             rule["Assertions"]
                 .Items.FindAll(a => a["Assert"].Data is false)
                 .ForEach(a => _evaluation.AddGap(a["Assert"].At, "the parameters violate this rule", GapKind.Error));
         }
 
-        foreach (
-            var macro in Operands
-                .Flatten(Evaluate(_template["Transform"], null))
-                .Items.Where(t => t.Text?.StartsWith("AWS::", StringComparison.Ordinal) == false)
-        )
+        var transforms = Operands.Flatten(Evaluate(_template["Transform"], null)).Items;
+        foreach (var macro in transforms.Where(t => t.Text?.StartsWith("AWS::", StringComparison.Ordinal) == false))
         {
             _evaluation.AddGap(macro.At, "this macro is not run", deploys: true);
         }
     }
 
-    /// <summary>The default of a parameter of the Systems Manager is the name under which its value is looked up.</summary>
-    private Value Input(Entry parameter, Value given)
+    /// <summary>
+    /// Returns the value of a parameter. A Systems Manager parameter is unknown, because its default is only a lookup key.
+    /// </summary>
+    private Value Input(Entry parameter, Value input)
     {
-        var (type, standard) = (parameter.Node["Type"]?.Text ?? "", Evaluate(parameter.Node["Default"], null));
-        var value = given.IsNull && !_name.Contains('/') ? _deployment.DefaultOf(parameter.Key, standard) : given.Or(standard);
-        return value.IsNull || type.StartsWith("AWS::SSM::Parameter::Value", StringComparison.Ordinal)
-            ? _evaluation.Missing("the parameter", parameter.Key, parameter.At)
-            : Shielded(type.Contains("List", StringComparison.Ordinal) && !value.IsList ? Split(",", value) : value);
+        var (type, defaultValue) = (parameter.Node["Type"]?.Text ?? "", Evaluate(parameter.Node["Default"], null));
+        var isRootStack = !_name.Contains('/');
+        var value = input.IsNull && isRootStack ? _deployment.DefaultOf(parameter.Key, defaultValue) : input.Or(defaultValue);
+        if (value.IsNull || type.StartsWith("AWS::SSM::Parameter::Value", StringComparison.Ordinal))
+        {
+            return _evaluation.Missing("the parameter", parameter.Key, parameter.At);
+        }
 
-        Value Shielded(Value typed) =>
-            parameter.Node["NoEcho"]?.Text is "true" or "True" ? _evaluation.Secrets.Hide(typed) : typed;
+        if (type.Contains("List", StringComparison.Ordinal) && !value.IsList)
+        {
+            value = Split(",", value);
+        }
+
+        return parameter.Node["NoEcho"]?.Text is "true" or "True" ? _evaluation.Secrets.Hide(value) : value;
     }
 
-    /// <summary>The id of a resource holds no separator; any other unknown may.</summary>
-    private Value Split(string separator, Value text) =>
-        Symbols.Only(text) is { Resource: null }
-            ? text
-            : _evaluation.Secrets.Compute([text], a =>
-                new(
-                    a[0]
-                        .String.Split(separator, StringSplitOptions.TrimEntries)
-                        .Select(part => Symbols.ByMarks(new(part, text.At)))
-                        .ToList(),
-                    text.At
-                )
-            )!;
+    /// <summary>
+    /// Splits a string. An unknown value stays unknown, unless it is a resource attribute, which contains no separator.
+    /// </summary>
+    private Value Split(string separator, Value text)
+    {
+        if (Symbols.Only(text) is { Resource: null })
+        {
+            return text;
+        }
+
+        return _evaluation.Secrets.Compute([text], args =>
+        {
+            var parts = args[0].String.Split(separator, StringSplitOptions.TrimEntries);
+            return new(parts.Select(part => Symbols.ByMarks(new(part, text.At))).ToList(), text.At);
+        })!;
+    }
 
     private Value Nest(Entry stack, string[] paths)
     {
@@ -208,22 +217,26 @@ internal sealed partial class CloudFormationStack
         }
 
         _evaluation.Try(stack.At, () =>
-            nested = paths.Contains(path)
-                ? throw new EvaluationException("a stack contains itself")
-                : new(
-                    new CloudFormationStack(
-                        _deployment,
-                        _templates,
-                        [.. paths, path],
-                        $"{_name}/{stack.Key}",
-                        properties["Parameters"]
-                    )
+        {
+            if (paths.Contains(path))
+            {
+                throw new EvaluationException("a stack contains itself");
+            }
+
+            nested = new(
+                new CloudFormationStack(
+                    _deployment,
+                    _templates,
+                    [.. paths, path],
+                    $"{_name}/{stack.Key}",
+                    properties["Parameters"]
                 )
-        );
+            );
+        });
         return nested;
     }
 
-    /// <summary>The entries of a mapping, with those that <c>Fn::ForEach</c> makes.</summary>
+    /// <summary>Returns the entries of a mapping, with each <c>Fn::ForEach</c> loop expanded.</summary>
     private IEnumerable<Entry> Entries(YamlNode? mapping, Scope? scope) =>
         (mapping?.Entries ?? []).SelectMany(entry =>
         {
@@ -261,7 +274,7 @@ internal sealed partial class CloudFormationStack
             _ => Content(node, scope),
         };
 
-    /// <summary>A node without regard to its tag. What is <c>AWS::NoValue</c> is left out.</summary>
+    /// <summary>Evaluates a node, ignoring its tag. Items that evaluate to <c>AWS::NoValue</c> are omitted.</summary>
     private Value Content(YamlNode node, Scope? scope) =>
         _evaluation.Nested(() =>
             node switch
@@ -284,7 +297,7 @@ internal sealed partial class CloudFormationStack
                 {
                     At = node.At,
                 },
-                { Text: ['{', '{', 'r', 'e', 's', 'o', 'l', 'v', 'e', ':', ..] } => new(node.Text, node.At)
+                { Text: { } text } when text.StartsWith("{{resolve:", StringComparison.Ordinal) => new(text, node.At)
                 {
                     Unknown = new("it is looked up at deployment time"),
                 },
@@ -332,66 +345,87 @@ internal sealed partial class CloudFormationStack
         };
     }
 
-    private Value? Compute(string name, Value[] a) =>
+    /// <summary>Evaluates an intrinsic function on its evaluated arguments. Returns null if it is not supported.</summary>
+    private Value? Compute(string name, Value[] args) =>
         name switch
         {
-            "Join" => _evaluation.Join(a[0].String, a[1].List),
-            "Select" => a[1].List[a[0].Whole],
-            "FindInMap" => _template.Find("Mappings", a[0].String, a[1].String, a[2].String) is { } found
+            "Join" => _evaluation.Join(args[0].String, args[1].List),
+            "Select" => args[1].List[args[0].Whole],
+            "FindInMap" => _template.Find("Mappings", args[0].String, args[1].String, args[2].String) is { } found
                 ? Evaluate(found, null)
-                : a[3]["DefaultValue"],
-            "Cidr" => Value.ListOf(
-                Enumerable
-                    .Range(0, checked((short)a[1].Whole))
-                    .Select(i =>
-                        Networks.Subnet(
-                            a[0].String,
-                            (a[0].String.Contains(':') ? 128 : 32)
-                                - a[2].Whole
-                                - System.Net.IPNetwork.Parse(a[0].String).PrefixLength,
-                            i
-                        )
-                    )
-            ),
-            "Contains" => a[0].List.Exists(item => item.Text == a[1].Text),
-            "EachMemberEquals" => a[0].List.TrueForAll(item => item.Text == a[1].Text),
-            "EachMemberIn" => !a[0].List.ExceptBy(a[1].List.Select(item => item.Text), item => item.Text).Any(),
+                : args[3]["DefaultValue"],
+            "Cidr" => EvaluateCidr(args),
+            "Contains" => args[0].List.Exists(item => item.Text == args[1].Text),
+            "EachMemberEquals" => args[0].List.TrueForAll(item => item.Text == args[1].Text),
+            "EachMemberIn" => !args[0].List.ExceptBy(args[1].List.Select(item => item.Text), item => item.Text).Any(),
             _ => null,
         };
 
-    /// <summary>What <c>Ref</c> or, with a dot, <c>Fn::GetAtt</c> gives. SAM makes resources that the template does not declare.</summary>
-    private Value Named(string name, Scope? scope) =>
-        scope?.Find(name)
-        ?? _parameters[name]
-        ?? WithItems(name, scope).Split('.') switch
+    /// <summary>
+    /// Evaluates <c>Fn::Cidr</c>, whose arguments are a block, a subnet count and the host bits of each subnet.
+    /// </summary>
+    private static Value EvaluateCidr(Value[] args)
+    {
+        return Value.ListOf(Enumerable.Range(0, checked((short)args[1].Whole)).Select(CreateSubnet));
+
+        string CreateSubnet(int number)
+        {
+            var block = args[0].String;
+            var addressBits = block.Contains(':') ? 128 : 32;
+            return Networks.Subnet(block, addressBits - args[2].Whole - System.Net.IPNetwork.Parse(block).PrefixLength, number);
+        }
+    }
+
+    /// <summary>
+    /// Evaluates <c>Ref</c>, or <c>Fn::GetAtt</c> if the name contains a dot. An undeclared name is treated as a resource,
+    /// because SAM generates resources that are not in the template.
+    /// </summary>
+    private Value Named(string name, Scope? scope)
+    {
+        if ((scope?.Find(name) ?? _parameters[name]) is { } variable)
+        {
+            return variable;
+        }
+
+        return WithItems(name, scope).Split('.') switch
         {
             ["AWS::NoValue"] => Value.Null,
             ["AWS::Partition"] => "aws",
             ["AWS::URLSuffix"] => "amazonaws.com",
-            [['A', 'W', 'S', ':', ..]] => Symbols.Unknown(
-                name == "AWS::StackName" ? KeyOf(name) : name,
-                $"'{name}' is chosen at deployment time"
-            ),
-            [var stack, "Outputs", var output] when _nested[stack] is { } nested => nested.Data is CloudFormationStack read
-                ? read._outputs[output] ?? throw Operands.Wanted("a declared output")
-                : Symbols.Below(nested, output),
-            var steps => Symbols.Reference(KeyOf(steps[0]), steps.Length > 1 ? steps[^1] : "id"),
+            [['A', 'W', 'S', ':', ..]] => CreateUnknownPseudoParameter(name),
+            [var stack, "Outputs", var output] when _nested[stack] is { } nested => GetNestedOutput(nested, output),
+            var segments => Symbols.Reference(KeyOf(segments[0]), segments.Length > 1 ? segments[^1] : "id"),
         };
+    }
 
-    private Value Substitute(Value text, Value variables, Scope? scope) =>
-        Symbols.ByMarks(
-            text with
+    private Value CreateUnknownPseudoParameter(string name) =>
+        Symbols.Unknown(name == "AWS::StackName" ? KeyOf(name) : name, $"'{name}' is chosen at deployment time");
+
+    private Value GetNestedOutput(Value nestedStack, string output) =>
+        nestedStack.Data is CloudFormationStack stack
+            ? stack._outputs[output] ?? throw Operands.Wanted("a declared output")
+            : Symbols.Below(nestedStack, output);
+
+    private Value Substitute(Value text, Value variables, Scope? scope)
+    {
+        return Symbols.ByMarks(text with { Data = Placeholder().Replace(WithItems(text.String, scope), ExpandPlaceholder) });
+
+        string ExpandPlaceholder(Match match)
+        {
+            if (match.Value[0] == '&')
             {
-                Data = Placeholder()
-                    .Replace(WithItems(text.String, scope), match => match.Groups[2].Value.Trim() switch
-                        {
-                            _ when match.Value[0] == '&' => match.Value,
-                            ['!', .. var literal] => $"${{{literal}}}",
-                            var name => _evaluation.Budget.Walk(variables.Map?.GetValueOrDefault(name) ?? Named(name, scope)).Text
-                                ?? "",
-                        }),
+                return match.Value;
             }
-        );
+
+            var name = match.Groups[2].Value.Trim();
+            if (name is ['!', .. var literal])
+            {
+                return $"${{{literal}}}";
+            }
+
+            return _evaluation.Budget.Walk(variables.Map?.GetValueOrDefault(name) ?? Named(name, scope)).Text ?? "";
+        }
+    }
 
     private sealed record Entry(string Key, SourcePosition At, YamlNode Node, Scope? Scope);
 }

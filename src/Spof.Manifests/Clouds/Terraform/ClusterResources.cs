@@ -6,7 +6,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.Terraform;
 
-/// <summary>What the providers for Kubernetes, kubectl and Helm install, for the reader of Kubernetes.</summary>
+/// <summary>Converts resources of the Kubernetes, kubectl and Helm providers to input for the Kubernetes reader.</summary>
 internal sealed class ClusterResources(CloudContainers containers, CloudRoot root, Evaluation evaluation)
 {
     private static readonly Dictionary<string, string> Versions = new()
@@ -26,7 +26,7 @@ internal sealed class ClusterResources(CloudContainers containers, CloudRoot roo
         ["HorizontalPodAutoscaler"] = "autoscaling/v2",
     };
 
-    /// <summary>Blocks that are the items of a list whose name is their plural.</summary>
+    /// <summary>The singular block names whose Kubernetes field is a list with the plural name.</summary>
     private static readonly string[] Singulars =
     [
         "container",
@@ -43,6 +43,7 @@ internal sealed class ClusterResources(CloudContainers containers, CloudRoot roo
         "metric",
     ];
 
+    /// <summary>The block names whose Kubernetes field is a list with the same name.</summary>
     private static readonly string[] Lists =
     [
         "env",
@@ -57,7 +58,7 @@ internal sealed class ClusterResources(CloudContainers containers, CloudRoot roo
         resource.Type is "helm_release" or "kubectl_manifest"
         || resource.Type.StartsWith("kubernetes_", StringComparison.Ordinal);
 
-    /// <summary>Each release, and all objects together.</summary>
+    /// <summary>Creates one deployment for each Helm release, and one for all other Kubernetes objects.</summary>
     public List<(Deployment, SourcePosition)> DeploymentsOf(IEnumerable<CloudResource> resources)
     {
         var releases = resources.Where(r => r.Type == "helm_release").Select(r => (Release(r), r.At)).ToList();
@@ -67,16 +68,13 @@ internal sealed class ClusterResources(CloudContainers containers, CloudRoot roo
             : [.. releases, (new Deployment(root.Format, root.Name, _ => objects), evaluation.Start)];
     }
 
-    private static string Camel(string name) =>
-        string.Concat(
-            name.Split('_', StringSplitOptions.RemoveEmptyEntries)
-                .Select(
-                    (word, i) =>
-                        i == 0 ? word
-                        : word == "ip" ? "IP"
-                        : char.ToUpperInvariant(word[0]) + word[1..]
-                )
-        );
+    private static string Camel(string name)
+    {
+        var words = name.Split('_', StringSplitOptions.RemoveEmptyEntries);
+        return string.Concat(words.Select((word, i) => i == 0 ? word : Capitalize(word)));
+
+        static string Capitalize(string word) => word == "ip" ? "IP" : char.ToUpperInvariant(word[0]) + word[1..];
+    }
 
     private Value? ObjectOf(CloudResource resource)
     {
@@ -104,68 +102,72 @@ internal sealed class ClusterResources(CloudContainers containers, CloudRoot roo
         return Resolved(made with { At = resource.At });
     }
 
-    /// <summary>Names of blocks and attributes are those of the API in snake case; the keys of maps stay.</summary>
-    private Value OfBlock(Value block, string around) =>
+    /// <summary>Converts a block to a Kubernetes object. Snake-case names become camel case; the keys of maps are kept.</summary>
+    private Value OfBlock(Value block, string blockName) =>
         evaluation.Nested(() =>
-            Value.MapOf(
-                from entry in block.Object
-                where !entry.Value.IsNull
-                let name = Camel(entry.Key)
-                let blocks = entry.Value.Items.Where(item => item.IsObject).Select(item => OfBlock(item, name)).ToList()
-                select blocks.Count == 0 ? (name, entry.Value)
-                : Singulars.Contains(name) && around != "service" ? (name + "s", Value.ListOf(blocks))
-                : (
-                    name,
-                    Lists.Contains(name)
-                    || around.StartsWith("podA", StringComparison.Ordinal)
-                        && name.StartsWith("required", StringComparison.Ordinal)
-                        ? Value.ListOf(blocks)
-                        : blocks[0]
-                )
-            ) with
-            {
-                At = block.At,
-            }
-        );
+        {
+            var fields = block.Object.Where(e => !e.Value.IsNull).Select(e => ConvertField(Camel(e.Key), e.Value, blockName));
+            return Value.MapOf(fields) with { At = block.At };
+        });
+
+    private (string Name, Value Value) ConvertField(string name, Value value, string parentName)
+    {
+        var blocks = value.Items.Where(item => item.IsObject).Select(item => OfBlock(item, name)).ToList();
+        if (blocks.Count == 0)
+        {
+            return (name, value);
+        }
+
+        if (Singulars.Contains(name) && parentName != "service")
+        {
+            return (name + "s", Value.ListOf(blocks));
+        }
+
+        var isRequiredPodAffinity =
+            parentName.StartsWith("podA", StringComparison.Ordinal) && name.StartsWith("required", StringComparison.Ordinal);
+        return (name, Lists.Contains(name) || isRequiredPodAffinity ? Value.ListOf(blocks) : blocks[0]);
+    }
+
+    private static Value GetArgument(CloudResource resource, string name) =>
+        (resource.Properties.Data as LazyObject)?[name] ?? resource.Properties[name];
 
     private Deployment Release(CloudResource resource)
     {
-        var values = HelmValues.Overlay(
-            Operands.Flatten(evaluation.Budget.Walk(Own("values"))).Items.Select(text => Resolved(Document(text, resource)))
-        );
-        foreach (
-            var set in new[] { "set", "set_list", "set_sensitive" }
-                .SelectMany(name => Told(Own(name), resource).Items)
-                .Select(item => (Value)item.Object)
-        )
+        var valueFiles = Operands.Flatten(evaluation.Budget.Walk(GetArgument(resource, "values"))).Items;
+        var values = HelmValues.Overlay(valueFiles.Select(text => Resolved(Document(text, resource))));
+        var overrides = new[] { "set", "set_list", "set_sensitive" }
+            .SelectMany(name => Told(GetArgument(resource, name), resource).Items)
+            .Select(item => (Value)item.Object);
+        foreach (var set in overrides)
         {
             HelmValues.Set(values, set["name"].Text ?? "", Resolved(set["value"]), set["type"].Text == "string");
         }
 
-        var path = RootedPath.Join(Own("repository").Text ?? "", Own("chart").Text ?? "");
+        var path = RootedPath.Join(GetArgument(resource, "repository").Text ?? "", GetArgument(resource, "chart").Text ?? "");
         var folder = RootedPath.Resolve(path.StartsWith('/') ? "" : root.Name, path.TrimStart('/'));
-        var release = new HelmRelease(Shown("name") ?? evaluation.Symbols.Shown(resource.Label), Shown("namespace"), values);
+        var releaseName = GetKnownText("name") ?? evaluation.Symbols.Shown(resource.Label);
+        var release = new HelmRelease(releaseName, GetKnownText("namespace"), values);
         return Deployment.OfChart(
             Chart.IsAt(folder, evaluation.Files) ? folder : Deployment.Published(RootedPath.FileName(path), evaluation.Files),
-            new(Shown("chart"), resource.At),
+            new(GetKnownText("chart"), resource.At),
             _ => release
         );
 
-        Value Own(string name) => (resource.Properties.Data as LazyObject)?[name] ?? resource.Properties[name];
-
-        string? Shown(string name) => evaluation.Symbols.Shown(Own(name).Text) is { Length: > 0 } text ? text : null;
+        string? GetKnownText(string name) =>
+            evaluation.Symbols.Shown(GetArgument(resource, name).Text) is { Length: > 0 } text ? text : null;
     }
 
-    private Value Document(Value written, CloudResource resource) =>
-        Told(
-            written.Text is null ? written : evaluation.Guard(resource.At, () => evaluation.Decode(written, isResource: true)),
-            resource
-        )
-            is { Map: not null } document
-            ? document
-            : Value.Null;
+    /// <summary>Returns an object or YAML string as a map, or <see cref="Value.Null"/> if it is not one.</summary>
+    private Value Document(Value value, CloudResource resource)
+    {
+        var document = value.Text is null
+            ? value
+            : evaluation.Guard(resource.At, () => evaluation.Decode(value, isResource: true));
+        Told(document, resource);
+        return document.Map is null ? Value.Null : document;
+    }
 
-    /// <summary>The same, after a gap where it is not wholly known.</summary>
+    /// <summary>Reports a gap if a value is not fully known, and returns the value.</summary>
     private Value Told(Value document, CloudResource resource)
     {
         if (document.Unknown is { } doubt)

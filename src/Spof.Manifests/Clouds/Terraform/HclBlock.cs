@@ -3,11 +3,11 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.Terraform;
 
-/// <summary>A block of HCL; a file is one without a type.</summary>
+/// <summary>Represents an HCL block. A file is a block with an empty type.</summary>
 internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, SourcePosition? At)
 {
-    /// <summary>The keys of the JSON syntax that stand for blocks, by the block around them, with the number of their labels.</summary>
-    private static readonly Dictionary<(string Around, string Key), int> JsonBlocks = new()
+    /// <summary>The keys that denote blocks in the JSON syntax, by parent block type, with their number of labels.</summary>
+    private static readonly Dictionary<(string ParentType, string Key), int> JsonBlocks = new()
     {
         [("", "resource")] = 2,
         [("", "data")] = 2,
@@ -27,18 +27,18 @@ internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, Sourc
 
     public List<HclBlock> Blocks { get; } = [];
 
-    /// <summary>Its last label.</summary>
+    /// <summary>Gets the last label, or an empty string if there are no labels.</summary>
     public string Name => Labels.Count > 0 ? Labels[^1] : "";
 
-    /// <summary>The type of the blocks that it stands for, which a dynamic one has as its label.</summary>
+    /// <summary>Gets the block type, or for a <c>dynamic</c> block the type of the blocks that it generates.</summary>
     public string MadeType => Type == "dynamic" ? Name : Type;
 
     public IEnumerable<HclBlock> All(string type) => Blocks.Where(block => block.Type == type);
 
-    /// <summary>The text of an attribute that is a constant; else null.</summary>
+    /// <summary>Returns the text of an attribute, or null if the attribute is missing or not a literal.</summary>
     public string? Constant(string name) => (Attributes.GetValueOrDefault(name)?.Value as Literal)?.Value.Text;
 
-    /// <summary>What an override file does: attributes replace each other one by one, blocks all of a type at once.</summary>
+    /// <summary>Merges a block from an override file. Attributes are replaced by name, and nested blocks by type.</summary>
     public void Override(HclBlock other)
     {
         other.Attributes.ToList().ForEach(attribute => Attributes[attribute.Key] = attribute.Value);
@@ -46,45 +46,64 @@ internal sealed record HclBlock(string Type, IReadOnlyList<string> Labels, Sourc
         Blocks.AddRange(other.Blocks);
     }
 
-    /// <summary>Takes over a body in the JSON syntax.</summary>
+    /// <summary>Adds the attributes and blocks of a body in the JSON syntax, and returns this block.</summary>
     public HclBlock WithJson(YamlNode body)
     {
         foreach (var (key, at, node) in body.Entries.Where(e => e.Key != "//"))
         {
-            if (JsonBlocks.TryGetValue((Type, key), out var labels))
+            if (JsonBlocks.TryGetValue((Type, key), out var labelCount))
             {
-                Blocks.AddRange(FromJson(new(key, [], at), labels, node));
+                Blocks.AddRange(ReadJsonBlocks(new(key, [], at), labelCount, node));
             }
             else
             {
-                var value =
-                    (Type, key) is ("variable", "type") or ("resource", "provider") or ("dynamic", "iterator")
-                        ? new HclParser(node.Text ?? "", at).ReadWhole()
-                    : Type == "variable" ? new Literal(YamlConversion.Plain.ToValue(node))
-                    : FromJson(node);
-                Attributes[key] = new(null, value, at);
+                Attributes[key] = new(null, ReadJsonAttribute(key, node, at), at);
             }
         }
 
         return this;
     }
 
-    private static IEnumerable<HclBlock> FromJson(HclBlock head, int labels, YamlNode node) =>
-        node is YamlSequence ? node.Items.SelectMany(item => FromJson(head, labels, item))
-        : head.Labels.Count == labels ? [new HclBlock(head.Type, head.Labels, head.At).WithJson(node)]
-        : node.Entries.SelectMany(e => FromJson(new(head.Type, [.. head.Labels, e.Key], e.KeyAt), labels, e.Value));
+    private Expression ReadJsonAttribute(string key, YamlNode node, SourcePosition at) =>
+        (Type, key) switch
+        {
+            ("variable", "type") or ("resource", "provider") or ("dynamic", "iterator") => new HclParser(
+                node.Text ?? "",
+                at
+            ).ReadWhole(),
+            ("variable", _) => new Literal(YamlConversion.Plain.ToValue(node)),
+            _ => ReadJsonExpression(node),
+        };
 
-    private static Expression FromJson(YamlNode node) =>
+    /// <summary>Reads blocks from nested JSON objects, in which each level of keys supplies one label.</summary>
+    private static IEnumerable<HclBlock> ReadJsonBlocks(HclBlock header, int labelCount, YamlNode node)
+    {
+        if (node is YamlSequence)
+        {
+            return node.Items.SelectMany(item => ReadJsonBlocks(header, labelCount, item));
+        }
+
+        if (header.Labels.Count == labelCount)
+        {
+            return [new HclBlock(header.Type, header.Labels, header.At).WithJson(node)];
+        }
+
+        return node.Entries.SelectMany(e =>
+            ReadJsonBlocks(new(header.Type, [.. header.Labels, e.Key], e.KeyAt), labelCount, e.Value)
+        );
+    }
+
+    private static Expression ReadJsonExpression(YamlNode node) =>
         node switch
         {
             YamlMapping => new ObjectExpression([
                 .. node.Entries.Select(e => new Property(
                     new HclParser(e.Key, e.KeyAt).ReadTemplateFile(),
-                    FromJson(e.Value),
+                    ReadJsonExpression(e.Value),
                     e.KeyAt
                 )),
             ]),
-            YamlSequence => new ListExpression([.. node.Items.Select(FromJson)]),
+            YamlSequence => new ListExpression([.. node.Items.Select(ReadJsonExpression)]),
             YamlScalar { IsPlain: false } text => new HclParser(text.Value, text.At).ReadTemplateFile(),
             _ => new Literal(YamlConversion.Plain.ToValue(node)),
         };

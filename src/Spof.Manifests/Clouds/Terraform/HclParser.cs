@@ -4,10 +4,10 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.Terraform;
 
-/// <summary>The native syntax of HCL 2.</summary>
+/// <summary>Parses the native syntax of HCL 2.</summary>
 internal sealed class HclParser(string text, SourcePosition? start) : ExpressionParser(text, start)
 {
-    /// <summary>The function that makes a list of what a splat is applied to.</summary>
+    /// <summary>The name of the internal function that converts the operand of a splat expression to a list.</summary>
     public const string Splat = "[*]";
 
     public HclBlock ReadFile()
@@ -23,44 +23,48 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
 
     protected override bool IsInWord(char c) => base.IsInWord(c) || c == '-';
 
-    /// <summary>Beside a text, a number or boolean becomes one.</summary>
+    /// <summary>Converts the result to a string if one branch is a string and the other is a number or Boolean.</summary>
     protected override Expression Typed(Conditional choice) =>
-        (choice.Then, choice.Else)
-            is
-                (Literal { Value.Data: string }, Literal { Value.Data: long or bool })
-                or
-                (Literal { Value.Data: long or bool }, Literal { Value.Data: string })
-            ? new Call("tostring", choice)
-            : choice;
+        (choice.Then, choice.Else) switch
+        {
+            (Literal { Value.Data: string }, Literal { Value.Data: long or bool })
+            or (Literal { Value.Data: long or bool }, Literal { Value.Data: string }) => new Call("tostring", choice),
+            _ => choice,
+        };
 
     protected override Expression ReadOperand()
     {
         if (IsInWord(Current))
         {
-            var name = ReadWord();
-            while (TakeHere("::"))
-            {
-                name += "::" + ReadWord();
-            }
-
-            return !StartsLine && Take("(")
-                ? new Call(
-                    name,
-                    [.. ReadItems(")", () => ReadExpression() is var argument && Take("...") ? new Spread(argument) : argument)]
-                )
-                : new Variable(name);
+            return ReadVariableOrCall();
         }
 
-        return Take("\"") ? ReadTemplate(isQuoted: true, "").Text
-            : Take("<<") ? ReadHeredoc()
-            : Take("(") ? Before(ReadExpression(), ")")
-            : Take("[")
-                ? Take("for") ? ReadFor("]")
-                    : new ListExpression(ReadItems("]", ReadExpression))
-            : Take("{")
-                ? Take("for") ? ReadFor("}")
-                    : new ObjectExpression(ReadItems("}", ReadProperty))
-            : throw Expected("an expression");
+        if (Take("\""))
+        {
+            return ReadTemplate(isQuoted: true, "").Text;
+        }
+
+        if (Take("<<"))
+        {
+            return ReadHeredoc();
+        }
+
+        if (Take("("))
+        {
+            return Before(ReadExpression(), ")");
+        }
+
+        if (Take("["))
+        {
+            return Take("for") ? ReadFor("]") : new ListExpression(ReadItems("]", ReadExpression));
+        }
+
+        if (Take("{"))
+        {
+            return Take("for") ? ReadFor("}") : new ObjectExpression(ReadItems("}", ReadProperty));
+        }
+
+        throw Expected("an expression");
     }
 
     protected override Expression ReadAccesses(Expression target)
@@ -87,6 +91,23 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
         }
     }
 
+    private Expression ReadVariableOrCall()
+    {
+        var name = ReadWord();
+        while (TakeHere("::"))
+        {
+            name += "::" + ReadWord();
+        }
+
+        return !StartsLine && Take("(") ? new Call(name, [.. ReadItems(")", ReadArgument)]) : new Variable(name);
+    }
+
+    private Expression ReadArgument()
+    {
+        var argument = ReadExpression();
+        return Take("...") ? new Spread(argument) : argument;
+    }
+
     private Expression ReadAttributes(Expression target)
     {
         while (!Sees("..") && !Sees(".*") && Take("."))
@@ -109,11 +130,12 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
         var labels = new List<string>();
         while (!Take("{"))
         {
-            labels.Add(
-                StartsLine ? throw new EvaluationException("'=' or '{' is expected here", at)
-                : Take("\"") ? Before(ReadWhile(c => c is not ('"' or '\n' or '\0')), "\"")
-                : ReadWord()
-            );
+            if (StartsLine)
+            {
+                throw new EvaluationException("'=' or '{' is expected here", at);
+            }
+
+            labels.Add(Take("\"") ? Before(ReadWhile(c => c is not ('"' or '\n' or '\0')), "\"") : ReadWord());
         }
 
         var block = new HclBlock(name, labels, at);
@@ -133,20 +155,22 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
         return new(isBare && key is Variable word ? new Literal(word.Name) : key, ReadExpression(), at);
     }
 
-    private Loop ReadLoop() =>
-        ReadWord() is var first && Take(",")
-            ? new(first, Before(ReadWord(), "in"), ReadExpression())
-            : new(null, Before(first, "in"), ReadExpression());
-
-    private For ReadFor(string end)
+    private Loop ReadLoop()
     {
-        var (loop, key, body, groups) = (
-            Before(ReadLoop(), ":"),
-            end == "}" ? Before(ReadExpression(), "=>") : null,
-            ReadExpression(),
-            Take("...")
-        );
-        return Before(new For(loop, body, Take("if") ? ReadExpression() : null, key, groups), end);
+        var firstName = ReadWord();
+        return Take(",")
+            ? new(firstName, Before(ReadWord(), "in"), ReadExpression())
+            : new(null, Before(firstName, "in"), ReadExpression());
+    }
+
+    private For ReadFor(string closingBracket)
+    {
+        var loop = Before(ReadLoop(), ":");
+        var key = closingBracket == "}" ? Before(ReadExpression(), "=>") : null;
+        var body = ReadExpression();
+        var isGrouping = Take("...");
+        var filter = Take("if") ? ReadExpression() : null;
+        return Before(new For(loop, body, filter, key, isGrouping), closingBracket);
     }
 
     private Expression ReadHeredoc()
@@ -159,23 +183,19 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
             lines.Add(TakeHere("\n") ? line : throw new EvaluationException("this heredoc is not closed", at));
         }
 
-        var margin = isIndented
-            ? lines
-                .Where(line => !string.IsNullOrWhiteSpace(line))
-                .Select(line => line.Length - line.TrimStart().Length)
-                .DefaultIfEmpty()
-                .Min()
-            : 0;
-        return new HclParser(
-            string.Concat(lines.Select(line => line[(string.IsNullOrWhiteSpace(line) ? 0 : margin)..] + "\n")),
-            at
-        )
-        {
-            Depth = Depth,
-        }.ReadTemplateFile();
+        var margin = isIndented ? GetCommonIndentation(lines) : 0;
+        var content = string.Concat(lines.Select(line => line[(string.IsNullOrWhiteSpace(line) ? 0 : margin)..] + "\n"));
+        return new HclParser(content, at) { Depth = Depth }.ReadTemplateFile();
     }
 
-    /// <summary>Reads up to one of some directives; the empty one stands for the end of the template.</summary>
+    private static int GetCommonIndentation(List<string> lines) =>
+        lines
+            .Where(line => !string.IsNullOrWhiteSpace(line))
+            .Select(line => line.Length - line.TrimStart().Length)
+            .DefaultIfEmpty()
+            .Min();
+
+    /// <summary>Reads a template up to one of the specified directives. An empty string means the end of the template.</summary>
     private (Expression Text, string End) ReadTemplate(bool isQuoted, params string[] ends)
     {
         var (at, parts, end) = (Here(), new List<Expression>(), (string?)null);
@@ -200,12 +220,20 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
             }
         }
 
-        // One interpolation with nothing around it keeps its type.
-        var whole =
-            parts is [var literal] ? literal
-            : end == "" && parts is [Literal { Value.Data: "" }, var only, Literal { Value.Data: "" }] ? only
-            : new Call(Call.Interpolate, [.. parts]);
-        return ends.Contains(end) ? (whole, end) : throw Expected("another directive");
+        if (!ends.Contains(end))
+        {
+            throw Expected("another directive");
+        }
+
+        var template = parts switch
+        {
+            [var literal] => literal,
+
+            // A template that consists of a single interpolation keeps the type of its value.
+            [Literal { Value.Data: "" }, var only, Literal { Value.Data: "" }] when end == "" => only,
+            _ => new Call(Call.Interpolate, [.. parts]),
+        };
+        return (template, end);
     }
 
     private Expression ReadDirective(bool isQuoted)
@@ -219,7 +247,7 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
         return new Conditional(condition, then, end == "else" ? ReadTemplate(isQuoted, "endif").Text : new Literal(""));
     }
 
-    /// <summary>A tilde strips blanks up to the end of its line.</summary>
+    /// <summary>Reads the closing brace and returns the argument. <c>~}</c> also skips blanks to the end of the line.</summary>
     private T Closed<T>(T inside)
     {
         if (!Take("~}"))
@@ -237,15 +265,32 @@ internal sealed class HclParser(string text, SourcePosition? start) : Expression
         var literal = new StringBuilder();
         while (Rest is not ([] or ['$' or '%', '{', ..]) && !(isQuoted && Current is '"' or '\n'))
         {
-            _ =
-                TakeHere("$${") ? literal.Append("${")
-                : TakeHere("%%{") ? literal.Append("%{")
-                : isQuoted && TakeHere("\\") ? literal.Append(ReadEscape())
-                : literal.Append(Text[Index++]);
+            if (TakeHere("$${"))
+            {
+                literal.Append("${");
+            }
+            else if (TakeHere("%%{"))
+            {
+                literal.Append("%{");
+            }
+            else if (isQuoted && TakeHere("\\"))
+            {
+                literal.Append(ReadEscape());
+            }
+            else
+            {
+                literal.Append(Text[Index++]);
+            }
         }
 
         var whole = literal.ToString();
-        return Rest is [_, '{', '~', ..] ? (whole.EndsWith('\n') ? whole[..^1] : whole).TrimEnd(' ', '\t') : whole;
+        var isBeforeStripMarker = Rest is [_, '{', '~', ..];
+        if (!isBeforeStripMarker)
+        {
+            return whole;
+        }
+
+        return (whole.EndsWith('\n') ? whole[..^1] : whole).TrimEnd(' ', '\t');
     }
 
     private string ReadEscape()

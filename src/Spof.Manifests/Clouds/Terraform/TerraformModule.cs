@@ -5,23 +5,23 @@ using Spof.Text;
 
 namespace Spof.Manifests.Clouds.Terraform;
 
-/// <summary>How a module is called.</summary>
-/// <param name="Source">All blocks of its files.</param>
-/// <param name="Folder">Null for a public module that the catalogue knows.</param>
-/// <param name="Inputs">Its arguments.</param>
+/// <summary>Describes a call of a Terraform module.</summary>
+/// <param name="Source">The blocks of all files of the module.</param>
+/// <param name="Folder">The folder of the module, or null for a remote module that is only modeled.</param>
+/// <param name="Inputs">The arguments of the call.</param>
 internal sealed record ModuleCall(HclBlock Source, string? Folder, LazyObject Inputs)
 {
     public TerraformModule? Caller { get; init; }
 
     public HclBlock? Block { get; init; }
 
-    /// <summary>What the addresses of its resources begin with.</summary>
+    /// <summary>Gets the prefix of the module's resource addresses, such as <c>module.db.</c>.</summary>
     public string Prefix { get; init; } = "";
 
     public Doubt? Existence { get; init; }
 }
 
-/// <summary>One instance of a module. Nothing in it is evaluated before it is needed, so that modules may use each other's outputs.</summary>
+/// <summary>Evaluates one instance of a Terraform module lazily, so that modules can use each other's outputs.</summary>
 internal sealed class TerraformModule : Evaluator
 {
     private static readonly string[] PlainLabels = ["this", "main", "default", "example", "primary"];
@@ -50,6 +50,8 @@ internal sealed class TerraformModule : Evaluator
     private readonly TerraformSources _sources;
     private readonly ModuleCall _call;
     private readonly TerraformFunctions _functions;
+
+    /// <summary>The objects that references start with, such as <c>var</c>, <c>local</c> and each resource type.</summary>
     private readonly Dictionary<string, LazyObject> _names = [];
     private readonly List<TerraformModule> _children = [];
     private readonly HashSet<object?> _typed = [];
@@ -62,29 +64,20 @@ internal sealed class TerraformModule : Evaluator
         call.Source.Blocks.ForEach(Register);
         if (call.Folder is null)
         {
-            var main = call.Source.All("resource").FirstOrDefault();
+            // The model of a remote module does not have to declare every variable and output.
             Named("var").Otherwise = name => call.Inputs[name] ?? Value.Null;
-            Outputs.Otherwise = name =>
-                main is null
-                    ? Symbols.Unknown(KeyOf(name), "it is an output of a module that is not in the scanned files")
-                    : Symbols.Reference(KeyOf(string.Join('.', main.Labels)), name);
+            Outputs.Otherwise = GetModeledOutput;
         }
     }
 
     public LazyObject Outputs => Named("output");
 
-    /// <summary>Adds its resources, and those of the modules that it calls, to the deployment.</summary>
+    /// <summary>Adds the resources of this module and of its child modules to the deployment.</summary>
     public void DeclareResources()
     {
-        foreach (
-            var block in _call.Source.Blocks.Where(b =>
-                b
-                    is { Type: "resource", Labels.Count: 2 }
-                        or { Type: "module" }
-                        or { Type: "data", Labels: ["terraform_remote_state", _] }
-            )
-        )
+        foreach (var block in _call.Source.Blocks.Where(MustBeEvaluated))
         {
+            // Reading the lazy member creates the block's instances.
             _ = Named(GroupOf(block))[block.Name];
         }
 
@@ -99,78 +92,57 @@ internal sealed class TerraformModule : Evaluator
                 ("root", "/" + _deployment.Root.Name),
                 ("cwd", "/" + _deployment.Root.Name)
             ),
-            "terraform" or "tofu" => Value.MapOf(
-                (
-                    "workspace",
-                    _sources.WorkspaceOf(_deployment) is { } workspace
-                        ? workspace
-                        : Evaluation.Missing("the value", "terraform.workspace", null)
-                )
-            ),
-            _ => _names.TryGetValue(name, out var named) ? new(named) : null,
+            "terraform" or "tofu" => Value.MapOf(("workspace", GetWorkspace())),
+            _ => _names.TryGetValue(name, out var members) ? new(members) : null,
         };
 
-    /// <summary>A variable of a list, set or map type never equals <c>[]</c> or <c>{}</c>, which are a tuple and an object (Terraform 1.15.5, OpenTofu 1.11.5).</summary>
-    protected override bool AreEqual(Value one, Value other) =>
-        one.IsSameAs(other)
-        && (
-            one.Data is not System.Collections.ICollection { Count: 0 }
-            || _typed.Contains(one.Data) == _typed.Contains(other.Data)
-        );
+    /// <summary>
+    /// Compares two values. A variable of a list, set or map type never equals <c>[]</c> or <c>{}</c>, which are a tuple and an
+    /// object (Terraform 1.15.5, OpenTofu 1.11.5).
+    /// </summary>
+    protected override bool AreEqual(Value one, Value other)
+    {
+        if (!one.IsSameAs(other))
+        {
+            return false;
+        }
+
+        var isEmptyCollection = one.Data is System.Collections.ICollection { Count: 0 };
+        return !isEmptyCollection || _typed.Contains(one.Data) == _typed.Contains(other.Data);
+    }
 
     protected override Value Invoke(Call call, Scope? scope)
     {
         if (call.Name is "try" or "can")
         {
-            var first = call
-                .Arguments.Select(a => Evaluation.Attempt(() => Probe(a, scope)))
-                .FirstOrDefault(value => value is not null);
-            return call.Name == "try" ? first ?? throw Operands.Wanted("an expression that does not fail")
-                : first is { IsOpaque: true } ? Symbols.Below(first, "can")
-                : first is not null;
+            return EvaluateTryOrCan(call, scope);
         }
 
         var arguments = EvaluateAll(call.Arguments, scope);
         return (call.Name, arguments.Items) switch
         {
-            ("lookup", [var map, var key, var otherwise])
-                when key.Unknown is not null && map.Map?.ContainsKey(key.Text ?? "") != true => Evaluation.Choose(
-                key,
-                () => Find(map, key)!,
-                () => otherwise
-            ),
-            ("lookup", [var map, var key, .. var otherwise]) => Find(map, key)
-                ?? otherwise.FirstOrDefault()
-                ?? throw Operands.Wanted("an existing key"),
+            ("lookup", [var map, var key, .. var defaults]) => EvaluateLookup(map, key, defaults),
             ("file", [var path]) => Content(path),
             ("filebase64", [var path]) => _functions.Invoke("base64encode", [Content(path)]),
             ("fileexists", [{ Unknown: null } path]) => Evaluation.Files.Contains(PathOf(path) ?? ""),
-            ("fileset", [{ Unknown: null } path, { Unknown: null } pattern]) when PathOf(path) is { } folder => new(
-                new ValueSet(
-                    Evaluation
-                        .Files.In(folder)
-                        .Select(file => file[folder.Length..].TrimStart('/'))
-                        .Where(file =>
-                            Templates
-                                .GoRegex.Glob(pattern.String.Replace("**/", "{**/,}", StringComparison.Ordinal))
-                                .IsMatch(file)
-                        )
-                        .Select(file => (Value)file)
-                )
+            ("fileset", [{ Unknown: null } path, { Unknown: null } pattern]) when PathOf(path) is { } folder => EvaluateFileSet(
+                folder,
+                pattern
             ),
             ("templatefile", [var path, var variables]) => Render(Content(path), variables),
             ("templatestring", [var template, var variables]) => Render(template, variables),
-            _ when arguments.Unknown is not null => Evaluation.Apply(
-                call.Name,
-                [arguments],
-                all => _functions.Invoke(call.Name, [.. all[0].Items]),
-                isShallow: true
-            ),
-            ("tolist" or "toset" or "tomap", var given) => Typed(_functions.Invoke(call.Name, [.. given])),
-            _ => _functions.Invoke(call.Name, [.. arguments.Items]),
+            _ => InvokePureFunction(call.Name, arguments),
         };
     }
 
+    /// <summary>Returns whether a block affects the deployment even if nothing refers to it.</summary>
+    private static bool MustBeEvaluated(HclBlock block) =>
+        block
+            is { Type: "resource", Labels.Count: 2 }
+                or { Type: "module" }
+                or { Type: "data", Labels: ["terraform_remote_state", _] };
+
+    /// <summary>Returns the part of a block's address before its name, such as <c>module</c> or <c>data.aws_region</c>.</summary>
     private static string GroupOf(HclBlock block) =>
         block.Type switch
         {
@@ -179,285 +151,7 @@ internal sealed class TerraformModule : Evaluator
             _ => $"{block.Type}.{block.Labels[0]}",
         };
 
-    /// <summary>Null for an attribute that is not there: most that <c>try</c> is asked are such, and an exception costs.</summary>
-    private Value? Probe(Expression expression, Scope? scope) =>
-        expression is MemberAccess access
-            ? Find(Evaluate(access.Target, scope), Evaluate(access.Key, scope))
-            : Evaluate(expression, scope);
-
-    private LazyObject Named(string name) => _names.GetOrAdd(name, _ => new(Evaluation));
-
-    private string KeyOf(string address) => $"{_deployment.Root.Name} {_call.Prefix}{address}";
-
-    private Value? Attribute(HclBlock? block, string name, Scope? scope = null) =>
-        block?.Attributes.GetValueOrDefault(name) is { } attribute ? EvaluateProperty(attribute, scope) : null;
-
-    private void Register(HclBlock block)
-    {
-        switch (block)
-        {
-            case { Type: "variable" }:
-                Named("var").Declare(block.Name, block.At, () => Input(block));
-                break;
-            case { Type: "locals" }:
-                block
-                    .Attributes.ToList()
-                    .ForEach(local =>
-                        Named("local").Declare(local.Key, local.Value.At, () => EvaluateProperty(local.Value, null))
-                    );
-                break;
-            case { Type: "output" }:
-                Outputs.Declare(block.Name, block.At ?? _call.Block?.At, () => Attribute(block, "value") ?? Value.Null);
-                break;
-            case { Type: "provider" }:
-                Named("provider")
-                    .Declare($"{block.Name}.{block.Constant("alias")}", block.At, () => Attribute(block, "region") ?? Value.Null);
-                break;
-            case { Type: "module" } or { Type: "resource", Labels.Count: 2 }:
-                Named(GroupOf(block)).Declare(block.Name, block.At, () => Expand(block));
-                break;
-            case { Type: "data" or "ephemeral", Labels: [var type, var name] }:
-                var ofType = Named(GroupOf(block)).Declare(name, block.At, () => Expand(block));
-                Named(block.Type).Declare(type, null, () => new(ofType));
-                break;
-        }
-    }
-
-    private Value Input(HclBlock variable)
-    {
-        var given =
-            _call.Inputs[variable.Name] is { } passed && !(passed.IsNull && variable.Constant("nullable") == "false") ? passed
-            : Attribute(variable, "default") is var standard && standard is not null && _call.Caller is null
-                ? _deployment.DefaultOf(variable.Name, standard)
-            : standard;
-        if (given is null)
-        {
-            return Evaluation.Missing("the variable", variable.Name, variable.At);
-        }
-
-        given = variable.Constant("sensitive") == "true" ? Evaluation.Secrets.Hide(given) : given;
-        var type = variable.Attributes.GetValueOrDefault("type")?.Value;
-        return type is null ? given
-            : type is Call { Name: "list" or "set" or "map" } ? Typed(Convert(given, type))
-            : Convert(given, type);
-    }
-
-    private Value Typed(Value collection)
-    {
-        _typed.Add(collection.Data);
-        return collection;
-    }
-
-    /// <summary>A value as a type constraint makes it, with the defaults of optional attributes.</summary>
-    private Value Convert(Value value, Expression type) =>
-        Evaluation.Nested(() =>
-            type switch
-            {
-                Call { Name: "optional", Arguments: [var inner, .. var rest] } => Convert(
-                    value.IsNull && rest is [var standard] ? Evaluate(standard, null) : value,
-                    inner
-                ),
-                _ when value.IsNull || value.IsOpaque || Symbols.HasMark(value.Text) || value.Data is LazyObject => value,
-                Variable { Name: "string" or "number" or "bool" } scalar => value with
-                {
-                    Data =
-                        scalar.Name == "string" ? value.String
-                        : scalar.Name == "bool" ? value.Truth
-                        : Operands.FromNumber(value.Number).Data,
-                },
-                Call { Name: "list", Arguments: [var item] } => value with
-                {
-                    Data = value.List.ConvertAll(v => Convert(v, item)),
-                },
-                Call { Name: "set", Arguments: [var item] } => value with
-                {
-                    Data = new ValueSet(Evaluation.Budget.Walk(value).List.Select(v => Convert(v, item))),
-                },
-                Call { Name: "tuple", Arguments: [ListExpression items] } => value with
-                {
-                    Data = value.List.Zip(items.Items, Convert).ToList(),
-                },
-                Call { Name: "map", Arguments: [var item] } => value with
-                {
-                    Data = Value.MapOf(value.Object.Select(e => (e.Key, Convert(e.Value, item)))).Data,
-                },
-                Call { Name: "object", Arguments: [ObjectExpression shape] } => Value.MapOf(
-                    from p in shape.Properties
-                    let key = Evaluate(p.Key!, null)
-                    select (key.String, Convert(Find(value, key) ?? Value.Null, p.Value))
-                ) with
-                {
-                    At = value.At,
-                },
-                _ => value,
-            }
-        );
-
-    /// <summary>The instances of a resource or module: one, a list by <c>count</c>, a map by <c>for_each</c>. Where their number is not known, one stands for all.</summary>
-    private Value Expand(HclBlock block)
-    {
-        Value? all = null;
-        Evaluation.Try(block.At ?? _call.Block?.At, () =>
-        {
-            if (Attribute(block, "count") is { } count)
-            {
-                var least = Limited(
-                    count.Unknown is { } doubt ? doubt.Options.Select(o => o.Number).DefaultIfEmpty().Min() : count.Number
-                );
-                all = Value
-                    .ListOf(
-                        Enumerable
-                            .Range(0, count.Unknown is null ? least : least + 1)
-                            .Select(i =>
-                                Instantiate(
-                                    block,
-                                    $"[{i}]",
-                                    new("count", Value.MapOf(("index", i))),
-                                    i < least ? null : count.Unknown
-                                )
-                            )
-                    )
-                    .DependingOn(count.Unknown);
-            }
-            else if (Attribute(block, "for_each") is { } source)
-            {
-                var items = Each(source).ToList();
-                Limited(items.Count);
-                all = Value
-                    .MapOf(
-                        items.Select(e =>
-                            (
-                                e.Key.String,
-                                Instantiate(
-                                    block,
-                                    $"[\"{e.Key.String}\"]",
-                                    new("each", Value.MapOf(("key", e.Key), ("value", e.Item))),
-                                    source.Unknown
-                                )
-                            )
-                        )
-                    )
-                    .DependingOn(source.Unknown);
-            }
-            else
-            {
-                var isEnabled = Attribute(block.All("lifecycle").FirstOrDefault(), "enabled") ?? true;
-                all = isEnabled.Truth == false ? Value.Null : Instantiate(block, "", null, isEnabled.Unknown);
-            }
-        });
-        return all ?? Symbols.Unknown(KeyOf(block.Name), "it cannot be evaluated");
-
-        static int Limited(double count) =>
-            count is >= 0 and <= CloudDeployment.MaxCount
-                ? (int)count
-                : throw Operands.Wanted($"a count from 0 to {CloudDeployment.MaxCount}");
-    }
-
-    private Value Instantiate(HclBlock block, string index, Scope? scope, Doubt? existence)
-    {
-        var address = $"{GroupOf(block)}.{block.Name}{index}";
-        if (block.Type == "module")
-        {
-            return CallModule(block, Body(block, scope, null), address, existence ?? _call.Existence);
-        }
-
-        var provider = ProviderName(block.Attributes.GetValueOrDefault("provider")?.Value) ?? block.Labels[0].Split('_')[0] + ".";
-        if (block.Type != "resource")
-        {
-            var reason = $"'{GroupOf(block)}.{block.Name}' is looked up in the cloud";
-            var asked = Body(block, scope, name => Symbols.Unknown(KeyOf($"{address}.{name}"), reason));
-            if (
-                Catalogue.ResourceCatalogue.Rows.ContainsKey(block.Labels[0])
-                && NameArguments.Select(name => asked[name]?.Text).FirstOrDefault(name => name is not null) is { } wanted
-            )
-            {
-                asked.Otherwise = name =>
-                    Symbols.Reference(Catalogue.ResourceIndex.KeyByName(block.Labels[0], wanted), name, reason);
-            }
-
-            return DataSource(block, asked, provider);
-        }
-
-        var body = new Value(Body(block, scope, name => Symbols.Reference(KeyOf(address), name)));
-        var label =
-            !PlainLabels.Contains(block.Name) ? block.Name
-            : _call.Prefix.Split('.') is [_, var outermost, ..] ? outermost
-            : $"{block.Labels[0]}.{block.Name}";
-        _deployment.Add(
-            new(
-                KeyOf(address),
-                $"tf:{_call.Prefix}{address}",
-                block.Labels[0],
-                string.Join(
-                    '-',
-                    (label + index).Split(['[', ']', '"'], StringSplitOptions.RemoveEmptyEntries).Where(step => step != "0")
-                ),
-                block.At ?? _call.Block?.At ?? Evaluation.Start,
-                body
-            )
-            {
-                Existence = existence ?? _call.Existence,
-                Region = () => RegionOf(provider),
-                IsAsWritten =
-                    _call.Folder is not null
-                    && !block.All("lifecycle").Any(rules => rules.Attributes.ContainsKey("ignore_changes")),
-            }
-        );
-        return body;
-    }
-
-    private Value CallModule(HclBlock block, LazyObject inputs, string address, Doubt? existence)
-    {
-        var named = inputs["source"]?.Text ?? "";
-        var folder = named.StartsWith('.') ? RootedPath.Resolve(_call.Folder ?? "", named) : null;
-        for (var caller = this; caller is not null && folder is not null; caller = caller._call.Caller)
-        {
-            if (caller._call.Folder == folder)
-            {
-                throw new EvaluationException("a module calls itself");
-            }
-        }
-
-        var source = folder is null ? _sources.FindModel(named) : _sources.Open(folder, Evaluation);
-        source = folder is null && inputs["create"]?.Data is false ? new("", [], null) : source;
-        if (source is null)
-        {
-            Evaluation.AddGap(block.At, $"the module '{PublicModules.Shown(named)}' is not in the scanned files", deploys: true);
-        }
-
-        var call = new ModuleCall(source ?? new("", [], null), source is null ? null : folder, inputs)
-        {
-            Caller = this,
-            Block = block.At is null ? _call.Block : block,
-            Prefix = $"{_call.Prefix}{address}.",
-            Existence = existence,
-        };
-        _children.Add(new(_deployment, _sources, call));
-        return new(_children[^1].Outputs);
-    }
-
-    /// <summary>Adds what a data source would answer, where that needs no account.</summary>
-    private Value DataSource(HclBlock block, LazyObject body, string provider) =>
-        new(
-            block.Labels[0] switch
-            {
-                "aws_availability_zones" or "google_compute_zones" => body.Declare("names", block.At, () =>
-                        CloudDeployment.ZonesOf(RegionOf(provider))
-                    )
-                    .Declare("zone_ids", block.At, () => body["names"]!),
-                "aws_region" => body.Declare("name", block.At, () => RegionOf(provider))
-                    .Declare("region", block.At, () => RegionOf(provider)),
-                "template_file" => body.Declare("rendered", block.At, () =>
-                    Render(body.Find("template")!, body["vars"] ?? new ValueMap())
-                ),
-                "terraform_remote_state"
-                    when body["config"] is { } config
-                        && (config["path"].IsNull ? config["key"].Or(config["prefix"]).Text : PathOf(config["path"])) is { } key
-                        && _deployment.Import(key) is { } outputs => body.Declare("outputs", block.At, () => outputs),
-                _ => body,
-            }
-        );
-
+    /// <summary>Returns <c>name.alias</c> for a provider reference. The alias of a default provider is empty.</summary>
     private static string? ProviderName(Expression? expression) =>
         expression switch
         {
@@ -467,22 +161,382 @@ internal sealed class TerraformModule : Evaluator
             _ => null,
         };
 
-    private Value RegionOf(string provider)
+    private static int ValidateInstanceCount(double count) =>
+        count is >= 0 and <= CloudDeployment.MaxCount
+            ? (int)count
+            : throw Operands.Wanted($"a count from 0 to {CloudDeployment.MaxCount}");
+
+    private static object? ConvertScalar(Value value, string typeName) =>
+        typeName switch
+        {
+            "string" => value.String,
+            "bool" => value.Truth,
+            _ => Operands.FromNumber(value.Number).Data,
+        };
+
+    private LazyObject Named(string name) => _names.GetOrAdd(name, _ => new(Evaluation));
+
+    private string KeyOf(string address) => $"{_deployment.Root.Name} {_call.Prefix}{address}";
+
+    private Value? Attribute(HclBlock? block, string name, Scope? scope = null) =>
+        block?.Attributes.GetValueOrDefault(name) is { } attribute ? EvaluateProperty(attribute, scope) : null;
+
+    private Value GetWorkspace() =>
+        _sources.WorkspaceOf(_deployment) is { } workspace
+            ? workspace
+            : Evaluation.Missing("the value", "terraform.workspace", null);
+
+    /// <summary>Returns an undeclared output of a modeled module as an attribute of the module's first resource.</summary>
+    private Value GetModeledOutput(string name) =>
+        _call.Source.All("resource").FirstOrDefault() is { } mainResource
+            ? Symbols.Reference(KeyOf(string.Join('.', mainResource.Labels)), name)
+            : Symbols.Unknown(KeyOf(name), "it is an output of a module that is not in the scanned files");
+
+    /// <summary>Declares the names that a top-level block defines, without evaluating them.</summary>
+    private void Register(HclBlock block)
     {
-        var passed = (
-            _call.Block?.Attributes.GetValueOrDefault("providers")?.Value as ObjectExpression
-        )?.Properties.FirstOrDefault(p => ProviderName(p.Key) == provider);
-        return Named("provider")[provider] ?? _call.Caller?.RegionOf(ProviderName(passed?.Value) ?? provider) ?? Value.Null;
+        switch (block)
+        {
+            case { Type: "variable" }:
+                Named("var").Declare(block.Name, block.At, () => Input(block));
+                break;
+            case { Type: "locals" }:
+                foreach (var (localName, attribute) in block.Attributes)
+                {
+                    Named("local").Declare(localName, attribute.At, () => EvaluateProperty(attribute, null));
+                }
+
+                break;
+            case { Type: "output" }:
+                Outputs.Declare(block.Name, block.At ?? _call.Block?.At, () => Attribute(block, "value") ?? Value.Null);
+                break;
+            case { Type: "provider" }:
+                var providerKey = $"{block.Name}.{block.Constant("alias")}";
+                Named("provider").Declare(providerKey, block.At, () => Attribute(block, "region") ?? Value.Null);
+                break;
+            case { Type: "module" } or { Type: "resource", Labels.Count: 2 }:
+                Named(GroupOf(block)).Declare(block.Name, block.At, () => Expand(block));
+                break;
+            case { Type: "data" or "ephemeral", Labels: [var type, var name] }:
+                var blocksOfType = Named(GroupOf(block)).Declare(name, block.At, () => Expand(block));
+                Named(block.Type).Declare(type, null, () => new(blocksOfType));
+                break;
+        }
     }
 
-    /// <summary>The attributes of a block, and a list for each type of the blocks in it.</summary>
-    private LazyObject Body(HclBlock block, Scope? scope, Func<string, Value>? otherwise)
+    /// <summary>Returns the value of an input variable, converted to its declared type.</summary>
+    private Value Input(HclBlock variable)
+    {
+        if (GetArgumentOrDefault(variable) is not { } value)
+        {
+            return Evaluation.Missing("the variable", variable.Name, variable.At);
+        }
+
+        if (variable.Constant("sensitive") == "true")
+        {
+            value = Evaluation.Secrets.Hide(value);
+        }
+
+        return variable.Attributes.GetValueOrDefault("type")?.Value switch
+        {
+            null => value,
+            Call { Name: "list" or "set" or "map" } collectionType => Typed(Convert(value, collectionType)),
+            var type => Convert(value, type),
+        };
+    }
+
+    private Value? GetArgumentOrDefault(HclBlock variable)
+    {
+        if (_call.Inputs[variable.Name] is { } argument && !(argument.IsNull && variable.Constant("nullable") == "false"))
+        {
+            return argument;
+        }
+
+        var defaultValue = Attribute(variable, "default");
+        var isRootModule = _call.Caller is null;
+        return defaultValue is not null && isRootModule ? _deployment.DefaultOf(variable.Name, defaultValue) : defaultValue;
+    }
+
+    /// <summary>Records that a value is a list, set or map rather than a tuple or object, and returns it.</summary>
+    private Value Typed(Value collection)
+    {
+        _typed.Add(collection.Data);
+        return collection;
+    }
+
+    /// <summary>Converts a value to a type constraint and fills in the defaults of optional attributes.</summary>
+    private Value Convert(Value value, Expression type) =>
+        Evaluation.Nested(() =>
+        {
+            if (type is Call { Name: "optional", Arguments: [var innerType, .. var defaults] })
+            {
+                return Convert(value.IsNull && defaults is [var defaultValue] ? Evaluate(defaultValue, null) : value, innerType);
+            }
+
+            if (value.IsNull || value.IsOpaque || Symbols.HasMark(value.Text) || value.Data is LazyObject)
+            {
+                return value;
+            }
+
+            return type switch
+            {
+                Variable { Name: "string" or "number" or "bool" } scalar => value with
+                {
+                    Data = ConvertScalar(value, scalar.Name),
+                },
+                Call { Name: "list", Arguments: [var itemType] } => value with
+                {
+                    Data = value.List.ConvertAll(v => Convert(v, itemType)),
+                },
+                Call { Name: "set", Arguments: [var itemType] } => value with
+                {
+                    Data = new ValueSet(Evaluation.Budget.Walk(value).List.Select(v => Convert(v, itemType))),
+                },
+                Call { Name: "tuple", Arguments: [ListExpression itemTypes] } => value with
+                {
+                    Data = value.List.Zip(itemTypes.Items, Convert).ToList(),
+                },
+                Call { Name: "map", Arguments: [var itemType] } => value with
+                {
+                    Data = Value.MapOf(value.Object.Select(e => (e.Key, Convert(e.Value, itemType)))).Data,
+                },
+                Call { Name: "object", Arguments: [ObjectExpression objectType] } => ConvertObject(value, objectType),
+                _ => value,
+            };
+        });
+
+    private Value ConvertObject(Value value, ObjectExpression objectType)
+    {
+        var attributes =
+            from attribute in objectType.Properties
+            let key = Evaluate(attribute.Key!, null)
+            select (key.String, Convert(Find(value, key) ?? Value.Null, attribute.Value));
+        return Value.MapOf(attributes) with { At = value.At };
+    }
+
+    /// <summary>
+    /// Creates the instances of a resource, data source or module: a list for <c>count</c>, a map for <c>for_each</c>, or else a
+    /// single one. If the number is unknown, one instance represents all uncertain ones.
+    /// </summary>
+    private Value Expand(HclBlock block)
+    {
+        Value? instances = null;
+        Evaluation.Try(block.At ?? _call.Block?.At, () =>
+        {
+            if (Attribute(block, "count") is { } count)
+            {
+                instances = ExpandCount(block, count);
+            }
+            else if (Attribute(block, "for_each") is { } collection)
+            {
+                instances = ExpandForEach(block, collection);
+            }
+            else
+            {
+                var enabled = Attribute(block.All("lifecycle").FirstOrDefault(), "enabled") ?? true;
+                instances = enabled.Truth == false ? Value.Null : Instantiate(block, "", null, enabled.Unknown);
+            }
+        });
+        return instances ?? Symbols.Unknown(KeyOf(block.Name), "it cannot be evaluated");
+    }
+
+    private Value ExpandCount(HclBlock block, Value count)
+    {
+        var minimum = count.Unknown is { } unknown ? unknown.Options.Select(o => o.Number).DefaultIfEmpty().Min() : count.Number;
+        var certainCount = ValidateInstanceCount(minimum);
+        var totalCount = count.Unknown is null ? certainCount : certainCount + 1;
+        var instances = new List<Value>();
+        for (var i = 0; i < totalCount; i++)
+        {
+            var scope = new Scope("count", Value.MapOf(("index", i)));
+            instances.Add(Instantiate(block, $"[{i}]", scope, i < certainCount ? null : count.Unknown));
+        }
+
+        return Value.ListOf(instances).DependingOn(count.Unknown);
+    }
+
+    private Value ExpandForEach(HclBlock block, Value collection)
+    {
+        var entries = Each(collection).ToList();
+        ValidateInstanceCount(entries.Count);
+        var instances = new List<(string Key, Value Instance)>();
+        foreach (var (key, item) in entries)
+        {
+            var scope = new Scope("each", Value.MapOf(("key", key), ("value", item)));
+            instances.Add((key.String, Instantiate(block, $"[\"{key.String}\"]", scope, collection.Unknown)));
+        }
+
+        return Value.MapOf(instances).DependingOn(collection.Unknown);
+    }
+
+    /// <summary>Creates one instance of a block. The index is empty or has the form <c>[0]</c> or <c>["key"]</c>.</summary>
+    private Value Instantiate(HclBlock block, string index, Scope? scope, Doubt? existence)
+    {
+        var address = $"{GroupOf(block)}.{block.Name}{index}";
+        if (block.Type == "module")
+        {
+            return CallModule(block, Body(block, scope, null), address, existence ?? _call.Existence);
+        }
+
+        var type = block.Labels[0];
+        var provider = ProviderName(block.Attributes.GetValueOrDefault("provider")?.Value) ?? type.Split('_')[0] + ".";
+        if (block.Type != "resource")
+        {
+            return CreateDataSourceInstance(block, address, scope, provider);
+        }
+
+        var body = new Value(Body(block, scope, name => Symbols.Reference(KeyOf(address), name)));
+        var at = block.At ?? _call.Block?.At ?? Evaluation.Start;
+        var ignoresChanges = block.All("lifecycle").Any(lifecycle => lifecycle.Attributes.ContainsKey("ignore_changes"));
+        _deployment.Add(
+            new(KeyOf(address), $"tf:{_call.Prefix}{address}", type, GetInstanceLabel(block, index), at, body)
+            {
+                Existence = existence ?? _call.Existence,
+                Region = () => RegionOf(provider),
+                IsAsWritten = _call.Folder is not null && !ignoresChanges,
+            }
+        );
+        return body;
+    }
+
+    /// <summary>
+    /// Returns the display name of a resource instance. A generic name such as <c>this</c> is replaced with the name of the
+    /// outermost module call, or else qualified with the resource type.
+    /// </summary>
+    private string GetInstanceLabel(HclBlock block, string index)
+    {
+        var name = block.Name;
+        if (PlainLabels.Contains(name))
+        {
+            name = _call.Prefix.Split('.') is [_, var outermostModule, ..] ? outermostModule : $"{block.Labels[0]}.{block.Name}";
+        }
+
+        var parts = (name + index).Split(['[', ']', '"'], StringSplitOptions.RemoveEmptyEntries);
+        return string.Join('-', parts.Where(part => part != "0"));
+    }
+
+    /// <summary>
+    /// Creates a data source. If it looks up a supported resource by name, its attributes refer to that resource.
+    /// </summary>
+    private Value CreateDataSourceInstance(HclBlock block, string address, Scope? scope, string provider)
+    {
+        var type = block.Labels[0];
+        var reason = $"'{GroupOf(block)}.{block.Name}' is looked up in the cloud";
+        var body = Body(block, scope, name => Symbols.Unknown(KeyOf($"{address}.{name}"), reason));
+        if (
+            Catalogue.ResourceCatalogue.Rows.ContainsKey(type)
+            && NameArguments.Select(name => body[name]?.Text).FirstOrDefault(name => name is not null) is { } resourceName
+        )
+        {
+            body.Otherwise = name => Symbols.Reference(Catalogue.ResourceIndex.KeyByName(type, resourceName), name, reason);
+        }
+
+        DataSource(block, body, provider);
+        return new(body);
+    }
+
+    /// <summary>Adds the attributes of a data source that can be computed without access to a cloud account.</summary>
+    private void DataSource(HclBlock block, LazyObject body, string provider)
+    {
+        switch (block.Labels[0])
+        {
+            case "aws_availability_zones" or "google_compute_zones":
+                body.Declare("names", block.At, () => CloudDeployment.ZonesOf(RegionOf(provider)));
+                body.Declare("zone_ids", block.At, () => body["names"]!);
+                break;
+            case "aws_region":
+                body.Declare("name", block.At, () => RegionOf(provider));
+                body.Declare("region", block.At, () => RegionOf(provider));
+                break;
+            case "template_file":
+                body.Declare("rendered", block.At, () => Render(body.Find("template")!, body["vars"] ?? new ValueMap()));
+                break;
+            case "terraform_remote_state" when ImportRemoteState(body) is { } outputs:
+                body.Declare("outputs", block.At, () => outputs);
+                break;
+        }
+    }
+
+    /// <summary>Returns the outputs of the scanned deployment whose state a data source reads, or null.</summary>
+    private Value? ImportRemoteState(LazyObject dataSource)
+    {
+        if (dataSource["config"] is not { } config)
+        {
+            return null;
+        }
+
+        var stateKey = config["path"].IsNull ? config["key"].Or(config["prefix"]).Text : PathOf(config["path"]);
+        return stateKey is null ? null : _deployment.Import(stateKey);
+    }
+
+    /// <summary>Creates a child module and returns its outputs. An unavailable module is a gap and is treated as empty.</summary>
+    private Value CallModule(HclBlock block, LazyObject inputs, string address, Doubt? existence)
+    {
+        var source = inputs["source"]?.Text ?? "";
+        var folder = source.StartsWith('.') ? RootedPath.Resolve(_call.Folder ?? "", source) : null;
+        var body = folder is null ? FindRemoteModule(source, inputs) : OpenLocalModule(folder);
+        if (body is null)
+        {
+            Evaluation.AddGap(block.At, $"the module '{PublicModules.Shown(source)}' is not in the scanned files", deploys: true);
+            body = new("", [], null);
+            folder = null;
+        }
+
+        var call = new ModuleCall(body, folder, inputs)
+        {
+            Caller = this,
+            Block = block.At is null ? _call.Block : block,
+            Prefix = $"{_call.Prefix}{address}.",
+            Existence = existence,
+        };
+        var child = new TerraformModule(_deployment, _sources, call);
+        _children.Add(child);
+        return new(child.Outputs);
+    }
+
+    /// <summary>
+    /// Returns the model of a remote module, or null. By convention, <c>create = false</c> disables the module.
+    /// </summary>
+    private HclBlock? FindRemoteModule(string source, LazyObject inputs)
+    {
+        var model = _sources.FindModel(source);
+        return inputs["create"]?.Data is false ? new("", [], null) : model;
+    }
+
+    private HclBlock? OpenLocalModule(string folder)
+    {
+        for (var caller = this; caller is not null; caller = caller._call.Caller)
+        {
+            if (caller._call.Folder == folder)
+            {
+                throw new EvaluationException("a module calls itself");
+            }
+        }
+
+        return _sources.Open(folder, Evaluation);
+    }
+
+    /// <summary>Returns the region of a provider that this module configures or that its callers pass to it.</summary>
+    private Value RegionOf(string provider)
+    {
+        var providerMap = _call.Block?.Attributes.GetValueOrDefault("providers")?.Value as ObjectExpression;
+        var mapping = providerMap?.Properties.FirstOrDefault(p => ProviderName(p.Key) == provider);
+        return Named("provider")[provider] ?? _call.Caller?.RegionOf(ProviderName(mapping?.Value) ?? provider) ?? Value.Null;
+    }
+
+    /// <summary>Creates a lazy object with the attributes of a block and one list for each type of nested block.</summary>
+    private LazyObject Body(HclBlock block, Scope? scope, Func<string, Value>? getUnsetAttribute)
     {
         Evaluation.Budget.Spend(5 * (block.Attributes.Count + block.Blocks.Count + 1));
-        var body = new LazyObject(Evaluation) { Otherwise = otherwise };
-        foreach (var name in _call.Folder is null && block.Attributes.ContainsKey("inputs") ? _call.Inputs.Names : [])
+        var body = new LazyObject(Evaluation) { Otherwise = getUnsetAttribute };
+
+        // In a module model, a block with an "inputs" attribute receives all arguments of the module call.
+        if (_call.Folder is null && block.Attributes.ContainsKey("inputs"))
         {
-            body.Declare(name, null, () => _call.Inputs[name]!);
+            foreach (var name in _call.Inputs.Names)
+            {
+                body.Declare(name, null, () => _call.Inputs[name]!);
+            }
         }
 
         foreach (var (name, attribute) in block.Attributes.Where(a => block.Labels.Count == 0 || !MetaArguments.Contains(a.Key)))
@@ -490,47 +544,93 @@ internal sealed class TerraformModule : Evaluator
             body.Declare(name, attribute.At ?? _call.Block?.At, () => EvaluateProperty(attribute, scope));
         }
 
-        foreach (var alike in block.Blocks.Where(b => !MetaArguments.Contains(b.Type)).GroupBy(b => b.MadeType))
+        foreach (var blocksOfType in block.Blocks.Where(b => !MetaArguments.Contains(b.Type)).GroupBy(b => b.MadeType))
         {
-            body.Declare(alike.Key, alike.First().At, () =>
-                Operands.Flatten(Value.ListOf(alike.Select(Made))) with
-                {
-                    At = alike.First().At,
-                }
-            );
+            var at = blocksOfType.First().At;
+            var expanded = blocksOfType.Select(nested => ExpandNestedBlock(nested, scope, getUnsetAttribute));
+            body.Declare(blocksOfType.Key, at, () => Operands.Flatten(Value.ListOf(expanded)) with { At = at });
         }
 
         return body;
-
-        Value Made(HclBlock inner)
-        {
-            if (inner.Type != "dynamic" || Attribute(inner, "for_each", scope) is not { } source)
-            {
-                return new(Body(inner, scope, otherwise), inner.At);
-            }
-
-            var iterator = (inner.Attributes.GetValueOrDefault("iterator")?.Value as Variable)?.Name ?? inner.Name;
-            return Value
-                .ListOf(
-                    Each(source)
-                        .SelectMany(
-                            _ => inner.All("content"),
-                            (e, content) =>
-                                new Value(
-                                    Body(
-                                        content,
-                                        new(iterator, Value.MapOf(("key", e.Key), ("value", e.Item)), scope),
-                                        otherwise
-                                    ),
-                                    inner.At
-                                )
-                        )
-                )
-                .DependingOn(source.Unknown);
-        }
     }
 
-    /// <summary>The scanned folder stands for the root of the file system.</summary>
+    /// <summary>Returns the object for a nested block, or the list of objects that a <c>dynamic</c> block generates.</summary>
+    private Value ExpandNestedBlock(HclBlock block, Scope? scope, Func<string, Value>? getUnsetAttribute)
+    {
+        if (block.Type != "dynamic" || Attribute(block, "for_each", scope) is not { } collection)
+        {
+            return new(Body(block, scope, getUnsetAttribute), block.At);
+        }
+
+        var iterator = (block.Attributes.GetValueOrDefault("iterator")?.Value as Variable)?.Name ?? block.Name;
+        var generated = new List<Value>();
+        foreach (var (key, item) in Each(collection))
+        {
+            var itemScope = new Scope(iterator, Value.MapOf(("key", key), ("value", item)), scope);
+            generated.AddRange(
+                block.All("content").Select(content => new Value(Body(content, itemScope, getUnsetAttribute), block.At))
+            );
+        }
+
+        return Value.ListOf(generated).DependingOn(collection.Unknown);
+    }
+
+    private Value EvaluateTryOrCan(Call call, Scope? scope)
+    {
+        var firstSuccess = call
+            .Arguments.Select(argument => Evaluation.Attempt(() => Probe(argument, scope)))
+            .FirstOrDefault(value => value is not null);
+        if (call.Name == "try")
+        {
+            return firstSuccess ?? throw Operands.Wanted("an expression that does not fail");
+        }
+
+        return firstSuccess is { IsOpaque: true } ? Symbols.Below(firstSuccess, "can") : firstSuccess is not null;
+    }
+
+    /// <summary>
+    /// Evaluates an expression, but returns null for a missing attribute. That is the common case in <c>try</c>, and an exception
+    /// would be slow.
+    /// </summary>
+    private Value? Probe(Expression expression, Scope? scope) =>
+        expression is MemberAccess access
+            ? Find(Evaluate(access.Target, scope), Evaluate(access.Key, scope))
+            : Evaluate(expression, scope);
+
+    private Value EvaluateLookup(Value map, Value key, List<Value> defaults)
+    {
+        if (defaults is [var defaultValue] && key.Unknown is not null && map.Map?.ContainsKey(key.Text ?? "") != true)
+        {
+            return Evaluation.Choose(key, () => Find(map, key)!, () => defaultValue);
+        }
+
+        return Find(map, key) ?? defaults.FirstOrDefault() ?? throw Operands.Wanted("an existing key");
+    }
+
+    private Value EvaluateFileSet(string folder, Value pattern)
+    {
+        var matches = Evaluation
+            .Files.In(folder)
+            .Select(file => file[folder.Length..].TrimStart('/'))
+            .Where(file =>
+                Templates.GoRegex.Glob(pattern.String.Replace("**/", "{**/,}", StringComparison.Ordinal)).IsMatch(file)
+            );
+        return new(new ValueSet(matches.Select(file => (Value)file)));
+    }
+
+    /// <summary>Evaluates a function that does not depend on the module. The argument list itself may be unknown.</summary>
+    private Value InvokePureFunction(string name, Value arguments)
+    {
+        if (arguments.Unknown is not null)
+        {
+            return Evaluation.Apply(name, [arguments], lists => _functions.Invoke(name, [.. lists[0].Items]), isShallow: true);
+        }
+
+        var result = _functions.Invoke(name, [.. arguments.Items]);
+        return name is "tolist" or "toset" or "tomap" ? Typed(result) : result;
+    }
+
+    /// <summary>Resolves a path against the root module. An absolute path is relative to the scanned folder.</summary>
     private string? PathOf(Value path) =>
         RootedPath.Resolve(path.String.StartsWith('/') ? "" : _deployment.Root.Name, path.String.TrimStart('/'));
 
@@ -539,11 +639,23 @@ internal sealed class TerraformModule : Evaluator
             ? new(file.Text, file.Start)
             : Symbols.Unknown($"file {path.Text}", path.Unknown?.Reason ?? "it comes from a file that is not scanned");
 
-    private Value Render(Value template, Value variables) =>
-        template.Unknown is not null ? template
-        : variables.IsOpaque ? variables
-        : Evaluate(
-            new HclParser(Evaluation.Budget.Walk(template).String, template.At?.ValueAt ?? template.At).ReadTemplateFile(),
-            variables.Object.Aggregate((Scope?)null, (outer, e) => new(e.Key, e.Value, outer))
-        );
+    private Value Render(Value template, Value variables)
+    {
+        if (template.Unknown is not null)
+        {
+            return template;
+        }
+
+        if (variables.IsOpaque)
+        {
+            return variables;
+        }
+
+        var parsed = new HclParser(
+            Evaluation.Budget.Walk(template).String,
+            template.At?.ValueAt ?? template.At
+        ).ReadTemplateFile();
+        var scope = variables.Object.Aggregate((Scope?)null, (outer, variable) => new(variable.Key, variable.Value, outer));
+        return Evaluate(parsed, scope);
+    }
 }

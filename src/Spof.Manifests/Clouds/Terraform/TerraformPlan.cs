@@ -6,8 +6,8 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Clouds.Terraform;
 
 /// <summary>
-/// What <c>terraform show -json</c> says of a plan: exactly which resources there are, and their values. Of one that is known only after the deployment a plan keeps
-/// nothing but the names that it refers to; where the source is at hand, that tells the rest, and the lines.
+/// Reads the output of <c>terraform show -json</c>, which lists the exact resources and their values. For a value that is known
+/// only after apply, a plan keeps only the names that it refers to. The source, if available, supplies the rest and the lines.
 /// </summary>
 internal sealed partial class TerraformPlan(CloudDeployment deployment, string path)
 {
@@ -17,7 +17,7 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
 
     public Value Variables => Value.MapOf(_plan["variables"].Entries.Select(e => (e.Key, e.Value["value"])));
 
-    /// <summary>Those that were given to it, and did not merely have their default.</summary>
+    /// <summary>Gets the variables of the plan whose values differ from their defaults.</summary>
     public Value GivenVariables =>
         Value.MapOf(
             Variables
@@ -29,19 +29,22 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
         text.Contains("\"planned_values\"", StringComparison.Ordinal)
         && text.Contains("\"format_version\"", StringComparison.Ordinal);
 
-    /// <summary>A plan holds the configuration that it was made of: what has since been deleted shows there.</summary>
+    /// <summary>
+    /// Reports a gap if the configuration recorded in the plan contains something that the source no longer does.
+    /// </summary>
     /// <param name="source">The root module.</param>
-    /// <param name="open">The module in a folder; null where there is none.</param>
+    /// <param name="open">A function that returns the module in a folder, or null if there is none.</param>
     public void CheckConfiguration(HclBlock source, Func<string, HclBlock?> open) =>
         CheckModule(ModuleAt([]), source, deployment.Root.Name, open);
 
     public void Reject(SourcePosition? at, string fault) =>
         _evaluation.AddGap(at, $"the plan '{path}' {fault}; create the plan again, or remove it", GapKind.Error);
 
-    /// <returns>Those of the source.</returns>
+    /// <summary>Replaces the deployment's resources with those of the plan.</summary>
+    /// <returns>The replaced resources, which were evaluated from the source.</returns>
     public List<CloudResource> ReplaceResources()
     {
-        var written = deployment.Resources.ToLookup(r => r.Key);
+        var sourceResources = deployment.Resources.ToLookup(r => r.Key);
         var planned = _plan["resource_changes"].Items.FindAll(r => r["mode"].Text == "managed" && r["change"]["after"].IsObject);
         _keys.UnionWith(planned.Select(r => KeyOf(r["address"].String)));
         _evaluation.Gaps.RemoveWhere(gap => gap.Deploys is not null);
@@ -49,41 +52,11 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
         deployment.Resources.Clear();
         foreach (var resource in planned)
         {
-            var (address, change, module) = (
-                resource["address"].String,
-                resource["change"],
-                ModuleStep().Matches(resource["module_address"].Text ?? "").ToArray()
-            );
-            var source = written[KeyOf(address)].FirstOrDefault();
-            var configured = ModuleAt(module)["resources"]
-                .Items.Find(r => r["address"].Text == $"{resource["type"].Text}.{resource["name"].Text}")
-                ?? Value.Null;
-            var properties = Complete(
-                HideSensitive(change["after"], change["after_sensitive"]),
-                change["after_unknown"],
-                source?.Properties ?? Value.Null,
-                configured["expressions"],
-                names => Referred(names, module, resource["index"])
-            );
-            var region = _plan["configuration"]
-                ["provider_config"][configured["provider_config_key"].Text ?? ""]
-                .Find("expressions.region.constant_value");
-            deployment.Add(
-                new(
-                    KeyOf(address),
-                    "tf:" + address,
-                    resource["type"].String,
-                    source?.Label ?? resource["name"].String,
-                    source?.At ?? resource.At!,
-                    properties
-                )
-                {
-                    Region = source?.Region ?? (() => region),
-                }
-            );
+            var source = sourceResources[KeyOf(resource["address"].String)].FirstOrDefault();
+            deployment.Add(CreateResource(resource, source));
         }
 
-        return [.. written.SelectMany(same => same)];
+        return [.. sourceResources.SelectMany(group => group)];
     }
 
     [GeneratedRegex("""module\.([\w-]+)(\[("[^"]*"|\d+)\])?""")]
@@ -92,42 +65,72 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
     [GeneratedRegex(@"\[[^\[]*\]$")]
     private static partial Regex Instance();
 
-    /// <summary>Of other attributes a provider may keep what runs, such as the size of a disk that has grown.</summary>
+    /// <summary>
+    /// Matches the attributes that affect redundancy. For others, such as the size of a grown disk, a provider may keep the
+    /// deployed value.
+    /// </summary>
     [GeneratedRegex(
         "(^|_)(count|capacity|instances|num|replicas|az|zone|failover|mode|availability|replication|sku)(_|$)|^(min|desired|target)_size$"
     )]
     private static partial Regex OfRedundancy();
 
-    private static bool Differs(Value planned, Value written) =>
-        planned.Items is [var only]
-            ? written is { Unknown: null, Items: [var block] } && Differs(only, block)
-            : planned.Entries.Any(e =>
-                e.Value.Text is not { } text
-                    ? Differs(e.Value, MemberOf(written, e.Key))
-                    : OfRedundancy().IsMatch(e.Key)
-                        && MemberOf(written, e.Key) is { Unknown: null, Text: { } own }
-                        && !own.Equals(text, StringComparison.OrdinalIgnoreCase)
-            );
+    private static bool Differs(Value planned, Value source)
+    {
+        if (planned.Items is [var plannedBlock])
+        {
+            return source is { Unknown: null, Items: [var sourceBlock] } && Differs(plannedBlock, sourceBlock);
+        }
 
-    /// <summary>The first argument or block that is gone, or is another constant where it decides redundancy; null where there is none.</summary>
+        return planned.Entries.Any(e => IsAttributeDifferent(e.Key, e.Value, source));
+    }
+
+    private static bool IsAttributeDifferent(string name, Value planned, Value sourceBlock)
+    {
+        if (planned.Text is not { } plannedText)
+        {
+            return Differs(planned, MemberOf(sourceBlock, name));
+        }
+
+        return OfRedundancy().IsMatch(name)
+            && MemberOf(sourceBlock, name) is { Unknown: null, Text: { } sourceText }
+            && !sourceText.Equals(plannedText, StringComparison.OrdinalIgnoreCase);
+    }
+
+    /// <summary>
+    /// Returns the first argument or nested block of the plan that was removed from the source, or that affects redundancy and
+    /// now has a different constant value. Returns null if there is none.
+    /// </summary>
     private static string? Outdated(Value expressions, HclBlock block) =>
         expressions
             .Entries.Where(e => !e.Value.IsNull)
-            .Select(e =>
-                block.Attributes.ContainsKey(e.Key)
-                    ? OfRedundancy().IsMatch(e.Key)
-                    && (block.Constant(e.Key), e.Value["constant_value"].Text) is ({ } now, { } then)
-                    && now != then
-                        ? e.Key
-                        : null
-                    : block.Blocks.FindAll(inner => inner.MadeType == e.Key) is var alike
-                    && alike.Exists(inner => inner.Type == "dynamic")
-                        ? null
-                        : alike.Count < Math.Max(e.Value.Items.Count, 1)
-                            ? e.Key
-                            : e.Value.Items.Zip(alike, Outdated).FirstOrDefault(name => name is not null)
-            )
+            .Select(e => FindOutdatedName(e.Key, e.Value, block))
             .FirstOrDefault(name => name is not null);
+
+    private static string? FindOutdatedName(string name, Value expression, HclBlock block)
+    {
+        if (block.Attributes.ContainsKey(name))
+        {
+            var hasChanged =
+                OfRedundancy().IsMatch(name)
+                && block.Constant(name) is { } current
+                && expression["constant_value"].Text is { } planned
+                && current != planned;
+            return hasChanged ? name : null;
+        }
+
+        var nestedBlocks = block.Blocks.FindAll(nested => nested.MadeType == name);
+        if (nestedBlocks.Exists(nested => nested.Type == "dynamic"))
+        {
+            return null;
+        }
+
+        if (nestedBlocks.Count < Math.Max(expression.Items.Count, 1))
+        {
+            return name;
+        }
+
+        return expression.Items.Zip(nestedBlocks, Outdated).FirstOrDefault(outdated => outdated is not null);
+    }
 
     private static Value ItemOf(Value list, int index) => list.IsList ? list.Items.ElementAtOrDefault(index) ?? Value.Null : list;
 
@@ -140,16 +143,45 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
             module["module_calls"][step.Groups[1].Value]["module"]
         );
 
-    /// <summary>A plan that was left behind, or made for a part, would have another system judged than the one that is written.</summary>
+    private CloudResource CreateResource(Value planned, CloudResource? source)
+    {
+        var (address, change) = (planned["address"].String, planned["change"]);
+        var modulePath = ModuleStep().Matches(planned["module_address"].Text ?? "").ToArray();
+        var localAddress = $"{planned["type"].Text}.{planned["name"].Text}";
+        var configuration = ModuleAt(modulePath)["resources"].Items.Find(r => r["address"].Text == localAddress) ?? Value.Null;
+        var properties = Complete(
+            HideSensitive(change["after"], change["after_sensitive"]),
+            change["after_unknown"],
+            source?.Properties ?? Value.Null,
+            configuration["expressions"],
+            expression => Referred(expression, modulePath, planned["index"])
+        );
+        var provider = _plan["configuration"]["provider_config"][configuration["provider_config_key"].Text ?? ""];
+        var region = provider.Find("expressions.region.constant_value");
+        return new(
+            KeyOf(address),
+            "tf:" + address,
+            planned["type"].String,
+            source?.Label ?? planned["name"].String,
+            source?.At ?? planned.At!,
+            properties
+        )
+        {
+            Region = source?.Region ?? (() => region),
+        };
+    }
+
+    /// <summary>Reports a stale or partial plan, which would cause a different system than the source to be analyzed.</summary>
     private void CheckAge(ILookup<string, Value> planned)
     {
-        var blocks = planned.Select(same => Instance().Replace(same.Key, "")).ToHashSet();
+        var plannedBlocks = planned.Select(group => Instance().Replace(group.Key, "")).ToHashSet();
         var changed = deployment
             .Resources.Where(r =>
                 r is { IsAsWritten: true, Existence: null } && Catalogue.ResourceCatalogue.Rows.ContainsKey(r.Type)
             )
             .FirstOrDefault(r =>
-                !blocks.Contains(Instance().Replace(r.Key, "")) || planned[r.Key].Any(after => Differs(after, r.Properties))
+                !plannedBlocks.Contains(Instance().Replace(r.Key, ""))
+                || planned[r.Key].Any(after => Differs(after, r.Properties))
             );
         if (changed is not null)
         {
@@ -201,86 +233,109 @@ internal sealed partial class TerraformPlan(CloudDeployment deployment, string p
             _ => values,
         };
 
-    private Value Complete(Value known, Value isUnknown, Value written, Value expression, Func<Value, List<Value>> referred)
+    /// <summary>Replaces the values that are known only after apply with source values or resource references.</summary>
+    /// <param name="planned">The value in the plan's <c>after</c> section.</param>
+    /// <param name="unknownFlags">The matching part of <c>after_unknown</c>.</param>
+    /// <param name="source">The matching value evaluated from the source.</param>
+    /// <param name="expression">The matching expression in the plan's configuration.</param>
+    /// <param name="findReferences">A function that returns the resources that an expression refers to.</param>
+    private Value Complete(
+        Value planned,
+        Value unknownFlags,
+        Value source,
+        Value expression,
+        Func<Value, List<Value>> findReferences
+    )
     {
-        if (isUnknown.Data is true)
+        if (unknownFlags.Data is true)
         {
-            var leadsSomewhere = _evaluation
-                .Symbols.In(Operands.Identity(_evaluation.Budget.Walk(written)))
-                .Any(symbol => _keys.Contains(symbol.Resource ?? ""));
-            return leadsSomewhere || expression["references"].IsNull
-                ? written
-                : referred(expression) switch
-                {
-                    [] => _evaluation.Symbols.Unknown($"{expression.At}:{expression.At?.Column}", "the plan does not contain it"),
-                    [var only] => only,
-                    var several => Value.ListOf(several),
-                };
+            return ResolveUnknownValue(source, expression, findReferences);
         }
 
-        var data =
-            known.IsList
-                ? known
-                    .Items.Select(
-                        (item, i) => Complete(item, ItemOf(isUnknown, i), ItemOf(written, i), ItemOf(expression, i), referred)
-                    )
-                    .ToList()
-            : known.Map is null ? known.Data
-            : Value
-                .MapOf(
-                    known
-                        .Entries.Keys.Union(isUnknown.Entries.Keys)
-                        .Select(key =>
-                            (
-                                key,
-                                Complete(
-                                    known[key],
-                                    isUnknown[key],
-                                    MemberOf(written, key),
-                                    expression["references"].IsList ? expression : expression[key],
-                                    referred
-                                )
-                            )
-                        )
-                )
-                .Data;
-        return new(data is "" ? null : data, written.At ?? known.At);
+        var data = planned.Data switch
+        {
+            List<Value> items => items.Select(FillItem).ToList(),
+            ValueMap map => Value.MapOf(map.Keys.Union(unknownFlags.Entries.Keys).Select(key => (key, FillAttribute(key)))).Data,
+            "" => null,
+            var scalar => scalar,
+        };
+        return new(data, source.At ?? planned.At);
+
+        Value FillItem(Value item, int index) =>
+            Complete(item, ItemOf(unknownFlags, index), ItemOf(source, index), ItemOf(expression, index), findReferences);
+
+        Value FillAttribute(string key)
+        {
+            var attributeExpression = expression["references"].IsList ? expression : expression[key];
+            return Complete(planned[key], unknownFlags[key], MemberOf(source, key), attributeExpression, findReferences);
+        }
     }
 
-    /// <summary>The resources that an expression names, through variables and outputs. A plan lists each name once more without its last step, and holds no locals.</summary>
-    private List<Value> Referred(Value expression, Match[] module, Value index)
+    private Value ResolveUnknownValue(Value source, Value expression, Func<Value, List<Value>> findReferences)
+    {
+        var refersToPlannedResource = _evaluation
+            .Symbols.In(Operands.Identity(_evaluation.Budget.Walk(source)))
+            .Any(symbol => _keys.Contains(symbol.Resource ?? ""));
+        if (refersToPlannedResource || expression["references"].IsNull)
+        {
+            return source;
+        }
+
+        return findReferences(expression) switch
+        {
+            [] => _evaluation.Symbols.Unknown($"{expression.At}:{expression.At?.Column}", "the plan does not contain it"),
+            [var only] => only,
+            var several => Value.ListOf(several),
+        };
+    }
+
+    /// <summary>
+    /// Returns the resources that an expression refers to, following variables and outputs. A plan repeats each reference without
+    /// its last segment, and does not contain locals.
+    /// </summary>
+    private List<Value> Referred(Value expression, Match[] modulePath, Value instanceIndex)
     {
         var names = expression["references"].Items.ConvertAll(name => name.String);
-        var prefix = KeyOf(string.Concat(module.Select(step => step.Value + ".")));
-        return _evaluation
-            .Nested(() =>
-                Value.ListOf(
-                    names
-                        .Where(name => !names.Exists(other => other.StartsWith(name + "[", StringComparison.Ordinal)))
-                        .SelectMany(name =>
-                            name.Split('.') switch
-                            {
-                                ["var", var input] when module is [.. var outer, var own] => Referred(
-                                    ModuleAt(outer)["module_calls"][own.Groups[1].Value]["expressions"][input],
-                                    outer,
-                                    Value.Null
-                                ),
-                                ["module", _, var output] when (Match[])[.. module, ModuleStep().Match(name)] is var inner =>
-                                    Referred(ModuleAt(inner)["outputs"][output]["expression"], inner, Value.Null),
-                                [_, _] => Instances(prefix + name).Select(key => _evaluation.Symbols.Reference(key, "id")),
-                                _ => [],
-                            }
-                        )
-                )
-            )
-            .Items;
+        var keyPrefix = KeyOf(string.Concat(modulePath.Select(segment => segment.Value + ".")));
+        var mostSpecificNames = names.Where(name =>
+            !names.Exists(other => other.StartsWith(name + "[", StringComparison.Ordinal))
+        );
+        return _evaluation.Nested(() => Value.ListOf(mostSpecificNames.SelectMany(ResolveName))).Items;
 
-        IEnumerable<string> Instances(string key) =>
-            _keys.Contains(key) ? [key]
-            : (names.Contains("count.index") || names.Contains("each.key"))
-            && $"{key}[{Templates.GoText.ToJson(index)}]" is var same
-            && _keys.Contains(same)
-                ? [same]
-            : _keys.Where(k => k.StartsWith(key + "[", StringComparison.Ordinal));
+        IEnumerable<Value> ResolveName(string name)
+        {
+            switch (name.Split('.'))
+            {
+                case ["var", var variable] when modulePath is [.. var callerPath, var module]:
+                    var argument = ModuleAt(callerPath)["module_calls"][module.Groups[1].Value]["expressions"][variable];
+                    return Referred(argument, callerPath, Value.Null);
+                case ["module", _, var output]:
+                    Match[] childPath = [.. modulePath, ModuleStep().Match(name)];
+                    return Referred(ModuleAt(childPath)["outputs"][output]["expression"], childPath, Value.Null);
+                case [_, _]:
+                    return FindInstanceKeys(keyPrefix + name).Select(key => _evaluation.Symbols.Reference(key, "id"));
+                default:
+                    return [];
+            }
+        }
+
+        IEnumerable<string> FindInstanceKeys(string key)
+        {
+            if (_keys.Contains(key))
+            {
+                return [key];
+            }
+
+            if (names.Contains("count.index") || names.Contains("each.key"))
+            {
+                var keyWithSameIndex = $"{key}[{Templates.GoText.ToJson(instanceIndex)}]";
+                if (_keys.Contains(keyWithSameIndex))
+                {
+                    return [keyWithSameIndex];
+                }
+            }
+
+            return _keys.Where(candidate => candidate.StartsWith(key + "[", StringComparison.Ordinal));
+        }
     }
 }

@@ -6,7 +6,7 @@ using Spof.Text;
 
 namespace Spof.Manifests.Clouds.Terraform;
 
-/// <summary>The modules of a tree, each parsed once, and which of them are deployed with which variables.</summary>
+/// <summary>Parses and caches the Terraform modules, and determines the root modules and their variables.</summary>
 internal sealed class TerraformSources
 {
     private const string Format = "Terraform";
@@ -24,20 +24,22 @@ internal sealed class TerraformSources
         _plans = [.. files.Select(f => f.Path).Where(path => !IsSource(path))];
     }
 
-    /// <summary>Returns the custom or built-in model of a module that is not in the scanned files, or null if there is none.</summary>
+    /// <summary>
+    /// Returns the custom or built-in model of a module that is not in the scanned files, or null if there is none.
+    /// </summary>
     public HclBlock? FindModel(string source) =>
         _reading.Models.TerraformModules.FirstOrDefault(model => model.Matches(source))?.Body
         ?? PublicModules.OfTerraform(source);
 
     public static bool IsSource(string path) => Array.Exists(Endings, ending => path.EndsWith(ending, StringComparison.Ordinal));
 
-    /// <summary>A workspace is taken to be called like the variant; null for the default, and for a plan, which does not tell it.</summary>
+    /// <summary>Returns the workspace, assumed to be named after the variant. Null for the default set or a plan.</summary>
     public string? WorkspaceOf(CloudDeployment deployment) =>
         deployment.Parameters is { Variant: { } variant } set && !set.Paths.Any(_plans.Contains)
             ? Workspace(deployment.Root.Name, variant) ?? variant
             : null;
 
-    /// <summary>All blocks of the module in a folder; null where there is none.</summary>
+    /// <summary>Returns the blocks of the module in a folder, or null if there is none. Reports its syntax errors.</summary>
     public HclBlock? Open(string folder, Evaluation evaluation)
     {
         var module = _modules.GetValueOrDefault(folder);
@@ -45,102 +47,136 @@ internal sealed class TerraformSources
         return module?.Body;
     }
 
-    /// <summary>A module that names no provider and no backend is deployed only where no other one does, and where Terragrunt does not give it its inputs.</summary>
+    /// <summary>Returns the root modules, followed by the plans that belong to none of them.</summary>
     public IEnumerable<CloudRoot> Roots()
     {
-        var stated = _reading.Stated.Modules.ToLookup(m => RootedPath.Resolve("", m.Folder) ?? m.Folder);
-        var called = _modules
-            .SelectMany(
-                m => m.Value.Body.All("module"),
-                (m, call) => (From: m.Key, To: RootedPath.Resolve(m.Key, call.Constant("source") ?? "/"))
-            )
-            .ToLookup(c => c.To, c => c.From);
-        var tops = _modules
-            .Keys.Where(folder =>
-                called[folder].All(from => !IsPartOf(folder, from) || (called[from].Any() && IsBelow(from, folder)))
-            )
-            .ToList();
-        var hasTerragrunt = _reading.Files.Paths.Any(path => RootedPath.FileName(path) == "terragrunt.hcl");
-        var folders = tops.Where(folder =>
-                IsConfigured(folder)
-                || !(
-                    hasTerragrunt
-                    || (folder.Split('/').Contains("modules", StringComparer.OrdinalIgnoreCase) && tops.Exists(IsConfigured))
-                )
-            )
-            .Union(stated.Select(s => s.Key))
-            .ToList();
-        var variables = _reading
+        var rootFolders = FindRootFolders();
+        var variableFiles = _reading
             .Files.Paths.Where(p => IsVariables(p) && !(IsAutomatic(p) && _modules.ContainsKey(RootedPath.Folder(p))))
             .ToList();
-        foreach (var folder in folders)
+        foreach (var folder in rootFolders)
         {
-            var named = stated[folder].FirstOrDefault();
-            string[] given =
-            [
-                .. (named?.Files ?? []).Select(path => RootedPath.Resolve(folder, path) ?? path),
-                .. _reading.Stated.VariableFiles.Where(path =>
-                    IsNear(path) || !RootedPath.FoldersAround(path).Any(folders.Contains)
-                ),
-            ];
-            ParameterSet[] sets =
-            [
-                .. variables.Where(IsNear).GroupBy(RootedPath.Folder).SelectMany(beside => SetsOf([.. beside], folder)),
-            ];
-            var plans = _plans.FindAll(path => RootedPath.Folder(path) == folder);
-            var plan = named?.Plan
-                ?? (
-                    given.Length + _reading.Stated.Variables.Length > 0
-                        ? null
-                        : plans.Find(path =>
-                            EnvironmentNames.NameIn(path, _reading.Environment) is { } name
-                                ? EnvironmentNames.AreSame(name, _reading.Environment)
-                                : sets.Length == 0
-                        )
-                );
-            _reading.AddGaps(
-                plans
-                    .Where(path => path != plan)
-                    .Select(path => new Gap(
-                        new(path, 1),
-                        "Terraform: it is unknown whether this plan belongs to the analyzed deployment; specify it in spof.yml",
-                        GapKind.Note
-                    ))
-            );
-            yield return new(
-                TargetKind.Terraform,
-                Format,
-                _modules.GetValueOrDefault(folder)?.Path ?? named!.At.Path,
-                folder,
-                d => Evaluate(d, d.Parameters.Paths.Contains(plan) ? plan : null)
-            )
-            {
-                Parameters =
-                    sets.Length == 0 && Workspace(folder, _reading.Environment) is { } workspace ? [new(workspace)] : sets,
-                Sources = SourcesIn(folder),
-                Stated =
-                    plan is not null ? [.. given, plan]
-                    : named is not null || given.Length > 0 ? given
-                    : null,
-            };
-
-            // A file is for the module that it lies in, else for all beside its folder.
-            bool IsNear(string path) =>
-                RootedPath.FoldersAround(path).LastOrDefault(folders.Contains) is { } around
-                    ? around == folder
-                    : IsBelow(folder, RootedPath.FoldersAround(path).Last(above => folders.Exists(f => IsBelow(f, above))));
+            yield return CreateRoot(folder, rootFolders, variableFiles);
         }
 
-        foreach (
-            var plan in _plans.Where(path =>
-                !folders.Contains(RootedPath.Folder(path)) && _reading.Stated.Modules.All(m => m.Plan != path)
-            )
-        )
+        var standalonePlans = _plans.Where(path =>
+            !rootFolders.Contains(RootedPath.Folder(path)) && _reading.Stated.Modules.All(m => m.Plan != path)
+        );
+        foreach (var plan in standalonePlans)
         {
             yield return new(TargetKind.Terraform, Format, plan, Path.ChangeExtension(plan, null), deployment =>
                 Evaluate(deployment, plan)
             );
         }
+    }
+
+    /// <summary>
+    /// Returns the folders of the modules that are deployed directly. A module without a provider or backend is excluded if the
+    /// tree uses Terragrunt, or if it is in a <c>modules</c> folder and another top-level module has a provider or backend.
+    /// </summary>
+    private List<string> FindRootFolders()
+    {
+        var callersByFolder = _modules
+            .SelectMany(
+                module => module.Value.Body.All("module"),
+                (module, call) => (Caller: module.Key, Callee: RootedPath.Resolve(module.Key, call.Constant("source") ?? "/"))
+            )
+            .ToLookup(call => call.Callee, call => call.Caller);
+        var topLevelFolders = _modules.Keys.Where(IsTopLevel).ToList();
+        var hasTerragrunt = _reading.Files.Paths.Any(path => RootedPath.FileName(path) == "terragrunt.hcl");
+        var userFolders = _reading.Stated.Modules.Select(module => NormalizeFolder(module.Folder));
+        return [.. topLevelFolders.Where(folder => IsConfigured(folder) || !IsLibrary(folder)).Union(userFolders)];
+
+        bool IsTopLevel(string folder) =>
+            callersByFolder[folder]
+                .All(caller => !IsPartOf(folder, caller) || (callersByFolder[caller].Any() && IsBelow(caller, folder)));
+
+        bool IsLibrary(string folder) =>
+            hasTerragrunt
+            || (folder.Split('/').Contains("modules", StringComparer.OrdinalIgnoreCase) && topLevelFolders.Exists(IsConfigured));
+    }
+
+    private CloudRoot CreateRoot(string folder, List<string> rootFolders, List<string> variableFiles)
+    {
+        var userModule = _reading.Stated.Modules.FirstOrDefault(module => NormalizeFolder(module.Folder) == folder);
+        string[] userFiles =
+        [
+            .. (userModule?.Files ?? []).Select(path => RootedPath.Resolve(folder, path) ?? path),
+            .. _reading.Stated.VariableFiles.Where(path =>
+                AppliesToRoot(path, folder, rootFolders) || !RootedPath.FoldersAround(path).Any(rootFolders.Contains)
+            ),
+        ];
+        ParameterSet[] sets =
+        [
+            .. variableFiles
+                .Where(path => AppliesToRoot(path, folder, rootFolders))
+                .GroupBy(RootedPath.Folder)
+                .SelectMany(siblings => SetsOf([.. siblings], folder)),
+        ];
+
+        var plans = _plans.FindAll(path => RootedPath.Folder(path) == folder);
+        var plan = userModule?.Plan;
+        if (plan is null && userFiles.Length + _reading.Stated.Variables.Length == 0)
+        {
+            plan = plans.Find(path => IsPlanForEnvironment(path, hasVariants: sets.Length > 0));
+        }
+
+        ReportUnusedPlans(plans.Where(path => path != plan));
+        if (sets.Length == 0 && Workspace(folder, _reading.Environment) is { } workspace)
+        {
+            sets = [new(workspace)];
+        }
+
+        var explicitFiles = plan is null ? userFiles : [.. userFiles, plan];
+        return new(
+            TargetKind.Terraform,
+            Format,
+            _modules.GetValueOrDefault(folder)?.Path ?? userModule!.At.Path,
+            folder,
+            EvaluateRoot
+        )
+        {
+            Parameters = sets,
+            Sources = SourcesIn(folder),
+            Stated = userModule is not null || explicitFiles.Length > 0 ? explicitFiles : null,
+        };
+
+        void EvaluateRoot(CloudDeployment deployment) =>
+            Evaluate(deployment, deployment.Parameters.Paths.Contains(plan) ? plan : null);
+    }
+
+    /// <summary>Returns whether a plan's path names the analyzed environment, or names none and there are no variants.</summary>
+    private bool IsPlanForEnvironment(string path, bool hasVariants) =>
+        EnvironmentNames.NameIn(path, _reading.Environment) is { } name
+            ? EnvironmentNames.AreSame(name, _reading.Environment)
+            : !hasVariants;
+
+    private void ReportUnusedPlans(IEnumerable<string> paths) =>
+        _reading.AddGaps(
+            paths.Select(path => new Gap(
+                new(path, 1),
+                "Terraform: it is unknown whether this plan belongs to the analyzed deployment; specify it in spof.yml",
+                GapKind.Note
+            ))
+        );
+
+    private static string NormalizeFolder(string folder) => RootedPath.Resolve("", folder) ?? folder;
+
+    /// <summary>
+    /// Returns whether a variable file applies to a root module. A file applies to the root module that contains it, or else to
+    /// all root modules below its nearest ancestor folder that has any.
+    /// </summary>
+    private static bool AppliesToRoot(string path, string rootFolder, List<string> rootFolders)
+    {
+        if (RootedPath.FoldersAround(path).LastOrDefault(rootFolders.Contains) is { } containingRoot)
+        {
+            return containingRoot == rootFolder;
+        }
+
+        var nearestAncestor = RootedPath
+            .FoldersAround(path)
+            .Last(ancestor => rootFolders.Exists(root => IsBelow(root, ancestor)));
+        return IsBelow(rootFolder, nearestAncestor);
     }
 
     private static bool IsVariables(string path) =>
@@ -157,63 +193,77 @@ internal sealed class TerraformSources
 
     private static bool IsBelow(string folder, string above) => RootedPath.FoldersAround(folder + "/").Contains(above);
 
-    /// <summary>One with a state of its own is deployed whoever calls it; one with a provider also where a test, an example or another environment does.</summary>
-    private bool IsPartOf(string folder, string caller) =>
-        folder != caller
-        && !BackendsOf(_modules[folder].Body).Any()
-        && !(
-            IsConfigured(folder)
-            && (
-                SideFolders.PurposeOf(caller + "/") > SideFolders.PurposeOf(folder + "/")
-                || EnvironmentNames.RankOf(RootedPath.FileName(folder)) >= 0
-            )
-        );
+    /// <summary>
+    /// Returns whether a call makes a module part of its caller instead of a root. A module with a backend is always a root.
+    /// A module with a provider is also a root if the caller is a test or example, or if it is named after an environment.
+    /// </summary>
+    private bool IsPartOf(string folder, string caller)
+    {
+        if (folder == caller || BackendsOf(_modules[folder].Body).Any())
+        {
+            return false;
+        }
 
-    /// <summary>Files in the folder of an environment that set different variables are used together.</summary>
-    private IEnumerable<ParameterSet> SetsOf(string[] paths, string module) =>
-        ParameterSet.OfFile(RootedPath.Folder(paths[0]) + "/main", module).Variant is { } environment
-        && paths
+        if (!IsConfigured(folder))
+        {
+            return true;
+        }
+
+        var isCalledFromTestOrExample = SideFolders.PurposeOf(caller + "/") > SideFolders.PurposeOf(folder + "/");
+        return !isCalledFromTestOrExample && EnvironmentNames.RankOf(RootedPath.FileName(folder)) < 0;
+    }
+
+    /// <summary>
+    /// Creates one set per file. The files in an environment's folder form a single set if they assign different variables.
+    /// </summary>
+    private IEnumerable<ParameterSet> SetsOf(string[] paths, string module)
+    {
+        var environment = ParameterSet.OfFile(RootedPath.Folder(paths[0]) + "/main", module).Variant;
+        if (environment is not null && HaveDisjointVariables(paths))
+        {
+            return [new(environment, paths)];
+        }
+
+        return paths.Select(path => ParameterSet.OfFile(path, module));
+    }
+
+    private bool HaveDisjointVariables(string[] paths) =>
+        paths
             .Select(_reading.Files.Open)
             .OfType<ManifestFile>()
             .SelectMany(file => Parse(file, []).Attributes.Keys)
             .CountBy(name => name)
-            .All(name => name.Value == 1)
-            ? [new(environment, paths)]
-            : paths.Select(path => ParameterSet.OfFile(path, module));
+            .All(count => count.Value == 1);
 
     private bool IsConfigured(string folder) =>
         _modules[folder].Body.All("provider").Concat(BackendsOf(_modules[folder].Body)).Any();
 
-    /// <summary>What a module that asks for its workspace calls an environment; null where it does not.</summary>
-    private string? Workspace(string folder, string environment) =>
-        _workspaces.GetOrAdd((folder, environment), _ =>
-            SourcesIn(folder) is var paths
-            && paths.Exists(path =>
+    /// <summary>Returns a module's word for an environment, or null if it does not use <c>terraform.workspace</c>.</summary>
+    private string? Workspace(string folder, string environment) => _workspaces.GetOrAdd((folder, environment), _ =>
+        {
+            var paths = SourcesIn(folder);
+            var usesWorkspace = paths.Exists(path =>
                 _reading.Files.Open(path)?.Text.Contains("terraform.workspace", StringComparison.Ordinal) == true
-            )
-                ? ParameterChoice.WordFor(environment, "workspace", paths, _reading.Files)
-                : null
-        );
+            );
+            return usesWorkspace ? ParameterChoice.WordFor(environment, "workspace", paths, _reading.Files) : null;
+        });
 
     private List<string> SourcesIn(string folder) =>
         [.. _reading.Files.In(folder).Where(path => IsSource(path) && RootedPath.Folder(path) == folder)];
 
-    /// <summary>A file of OpenTofu stands in the place of that of Terraform with the same name.</summary>
+    /// <summary>Returns whether a <c>.tofu</c> file with the same name replaces a <c>.tf</c> file.</summary>
+    private bool IsReplacedByOpenTofuFile(ManifestFile file)
+    {
+        var tofuName = file.Name.Replace(".tf", ".tofu", StringComparison.Ordinal);
+        return tofuName != file.Name && _reading.Files.Contains(RootedPath.Join(file.Folder, tofuName));
+    }
+
+    /// <summary>Parses the files of one module and applies its override files.</summary>
     private ModuleSource Parse(IEnumerable<ManifestFile> files)
     {
-        var module = new ModuleSource(
-            (files.FirstOrDefault(f => f.Name == "main.tf") ?? files.First()).Path,
-            new("", [], null),
-            []
-        );
-        foreach (
-            var file in files
-                .Where(f =>
-                    f.Name.Replace(".tf", ".tofu", StringComparison.Ordinal) is var twin
-                    && (twin == f.Name || !_reading.Files.Contains(RootedPath.Join(f.Folder, twin)))
-                )
-                .OrderBy(IsOverride)
-        )
+        var mainFile = files.FirstOrDefault(f => f.Name == "main.tf") ?? files.First();
+        var module = new ModuleSource(mainFile.Path, new("", [], null), []);
+        foreach (var file in files.Where(f => !IsReplacedByOpenTofuFile(f)).OrderBy(IsOverride))
         {
             _reading.Cancellation.ThrowIfCancellationRequested();
             List<HclBlock> blocks = [];
@@ -270,10 +320,10 @@ internal sealed class TerraformSources
         deployment.Declare = module.DeclareResources;
         deployment.Declare += () =>
         {
-            if (plan?.ReplaceResources() is { } written && _modules.ContainsKey(folder))
+            if (plan?.ReplaceResources() is { } sourceResources && _modules.ContainsKey(folder))
             {
                 plan.CheckConfiguration(source, inner => _modules.GetValueOrDefault(inner)?.Body);
-                CheckVariables(deployment, source, written, plan, planPath!);
+                CheckVariables(deployment, source, sourceResources, plan, planPath!);
             }
         };
     }
@@ -291,84 +341,82 @@ internal sealed class TerraformSources
     }
 
     /// <summary>
-    /// The source must be judged alike with the variables of the plan and with one of the sets that it may have been made with; an image or a password may differ. What no file
-    /// sets is that of the plan, unless the set has files and the variable a default: then its line may have been deleted.
+    /// Reports a plan whose variables lead to different redundancy than every parameter set that it may have been created with.
+    /// Other values, such as an image or a password, may differ.
     /// </summary>
     private void CheckVariables(
         CloudDeployment deployment,
         HclBlock source,
-        List<CloudResource> asPlanned,
+        List<CloudResource> resourcesWithPlanVariables,
         TerraformPlan plan,
         string planPath
     )
     {
-        var planned = Judged(asPlanned, Scratch());
-        var changes = (deployment.Parameters.Paths.Count > 1 ? [deployment.Parameters] : deployment.Parameters.Alternatives)
-            .Select(set =>
-            {
-                var other = new CloudDeployment(
-                    deployment.Root,
-                    set with
-                    {
-                        Paths = [.. set.Paths, planPath],
-                    },
-                    _reading.Environment,
-                    Scratch()
-                )
-                {
-                    Neighbours = deployment.Neighbours,
-                };
-                var written = Variables(other, source).ToList();
-                var open = written
-                    .Where(v => v.Given.Value is Literal { Value.Unknown: not null })
-                    .Select(v => v.Name)
-                    .ToHashSet();
-                var standard = source
-                    .All("variable")
-                    .Where(v => v.Attributes.ContainsKey("default") && other.Evaluation.Read.Any(IsVariables))
-                    .Select(v => v.Name)
-                    .ToHashSet();
-                RootModule(
-                        other,
-                        source,
-                        [
-                            .. Constants(plan.GivenVariables).Where(v => !standard.Contains(v.Name)),
-                            .. written,
-                            .. Constants(plan.Variables).Where(v => open.Contains(v.Name)),
-                        ]
-                    )
-                    .DeclareResources();
-                var judged = Judged(other.Resources, other.Evaluation);
-                return judged.Except(planned).Concat(planned.Except(judged)).Select(component => component.At).FirstOrDefault();
-            })
-            .ToList();
-        if (changes.Count > 0 && changes.TrueForAll(at => at is not null))
+        var expected = SummarizeRedundancy(resourcesWithPlanVariables, CreateScratchEvaluation());
+        var candidateSets = deployment.Parameters.Paths.Count > 1 ? [deployment.Parameters] : deployment.Parameters.Alternatives;
+        var differences = candidateSets.Select(FindFirstDifference).ToList();
+        if (differences.Count > 0 && differences.TrueForAll(at => at is not null))
         {
-            plan.Reject(changes[0], "was created with variables that differ from the files, and differs for this resource");
+            plan.Reject(differences[0], "was created with variables that differ from the files, and differs for this resource");
         }
 
-        Evaluation Scratch() => new(_reading, deployment.Evaluation.Symbols, Format, deployment.Evaluation.Start);
+        Evaluation CreateScratchEvaluation() => new(_reading, deployment.Evaluation.Symbols, Format, deployment.Evaluation.Start);
 
-        static List<(string Key, SourcePosition At, string Redundancy)> Judged(
-            List<CloudResource> resources,
-            Evaluation evaluation
-        ) =>
-            [
-                .. new Catalogue.ResourceIndex(resources, evaluation)
-                    .All.Where(r => r.Kind is not null)
-                    .Select(r => (r.Resource.Key, r.Resource.At, new CloudRedundancy(r, evaluation.Symbols).Summary)),
-            ];
+        SourcePosition? FindFirstDifference(ParameterSet set)
+        {
+            var parameters = set with { Paths = [.. set.Paths, planPath] };
+            var candidate = new CloudDeployment(deployment.Root, parameters, _reading.Environment, CreateScratchEvaluation())
+            {
+                Neighbours = deployment.Neighbours,
+            };
+            RootModule(candidate, source, MergeWithPlanVariables(candidate, source, plan)).DeclareResources();
+            var actual = SummarizeRedundancy(candidate.Resources, candidate.Evaluation);
+            return actual.Except(expected).Concat(expected.Except(actual)).Select(component => component.At).FirstOrDefault();
+        }
     }
 
-    /// <summary>In the order of their precedence. On the command line all is text, unless the type of the variable is a collection.</summary>
-    private IEnumerable<(string Name, Property Given)> Variables(CloudDeployment deployment, HclBlock source)
+    private static List<(string Key, SourcePosition At, string Redundancy)> SummarizeRedundancy(
+        List<CloudResource> resources,
+        Evaluation evaluation
+    )
     {
-        const string OfEnvironment = "TF_VAR_";
-        var automatic = _reading
+        var components = new Catalogue.ResourceIndex(resources, evaluation).All.Where(r => r.Kind is not null);
+        return [.. components.Select(r => (r.Resource.Key, r.Resource.At, new CloudRedundancy(r, evaluation.Symbols).Summary))];
+    }
+
+    /// <summary>
+    /// Returns a deployment's variables, with the plan's values for those that are unset or unknown. If the deployment has
+    /// variable files, an unset variable with a default keeps that default, because its assignment may have been deleted.
+    /// </summary>
+    private List<(string, Property)> MergeWithPlanVariables(CloudDeployment deployment, HclBlock source, TerraformPlan plan)
+    {
+        var assigned = Variables(deployment, source).ToList();
+        var unknownNames = assigned
+            .Where(v => v.Assignment.Value is Literal { Value.Unknown: not null })
+            .Select(v => v.Name)
+            .ToHashSet();
+        var defaultedNames = source
+            .All("variable")
+            .Where(v => v.Attributes.ContainsKey("default") && deployment.Evaluation.Read.Any(IsVariables))
+            .Select(v => v.Name)
+            .ToHashSet();
+        return
+        [
+            .. Constants(plan.GivenVariables).Where(v => !defaultedNames.Contains(v.Name)),
+            .. assigned,
+            .. Constants(plan.Variables).Where(v => unknownNames.Contains(v.Name)),
+        ];
+    }
+
+    /// <summary>Returns the variable assignments by increasing precedence: environment, files, command line.</summary>
+    private IEnumerable<(string Name, Property Assignment)> Variables(CloudDeployment deployment, HclBlock source)
+    {
+        const string EnvironmentPrefix = "TF_VAR_";
+        var autoLoadedFiles = _reading
             .Files.In(deployment.Root.Name)
-            .Where(path => IsVariables(path) && IsAutomatic(path) && RootedPath.Folder(path) == deployment.Root.Name);
-        var files = automatic
-            .OrderBy(path => path.Contains(".auto.", StringComparison.Ordinal))
+            .Where(path => IsVariables(path) && IsAutomatic(path) && RootedPath.Folder(path) == deployment.Root.Name)
+            .OrderBy(path => path.Contains(".auto.", StringComparison.Ordinal));
+        var fromFiles = autoLoadedFiles
             .Concat(deployment.Parameters.Paths.Where(path => !_plans.Contains(path)))
             .SelectMany(path =>
                 FileNames.IsJson(path)
@@ -377,36 +425,39 @@ internal sealed class TerraformSources
                         deployment.Evaluation.Open(path) ?? throw new EvaluationException($"'{path}' is not in the scanned files")
                     )
             );
-        var assigned = deployment.Assigned.ToLookup(
-            a => a.Name.StartsWith(OfEnvironment, StringComparison.Ordinal),
-            a => OfText(a.Name.Replace(OfEnvironment, "", StringComparison.Ordinal), a.Text)
+        var assignments = deployment.Assigned.ToLookup(
+            a => a.Name.StartsWith(EnvironmentPrefix, StringComparison.Ordinal),
+            a => ParseAssignment(a.Name.Replace(EnvironmentPrefix, "", StringComparison.Ordinal), a.Text, source)
         );
-        return [.. assigned[true], .. files, .. assigned[false]];
-
-        (string, Property) OfText(string name, Value text) =>
-            (
-                name,
-                new(
-                    null,
-                    text.Unknown is null
-                    && source.All("variable").Any(v => v.Name == name && v.Attributes.GetValueOrDefault("type")?.Value is Call)
-                        ? new HclParser(text.String, text.At).ReadWhole()
-                        : new Literal(text),
-                    text.At
-                )
-            );
+        var (fromEnvironment, fromCommandLine) = (assignments[true], assignments[false]);
+        return [.. fromEnvironment, .. fromFiles, .. fromCommandLine];
     }
 
-    private static IEnumerable<(string Name, Property Given)> Constants(Value map) =>
+    /// <summary>Parses a command-line or environment value. It is a string unless the variable has a collection type.</summary>
+    private static (string, Property) ParseAssignment(string name, Value text, HclBlock module)
+    {
+        var isExpression =
+            text.Unknown is null
+            && module.All("variable").Any(v => v.Name == name && v.Attributes.GetValueOrDefault("type")?.Value is Call);
+        var value = isExpression ? new HclParser(text.String, text.At).ReadWhole() : new Literal(text);
+        return (name, new(null, value, text.At));
+    }
+
+    private static IEnumerable<(string Name, Property Assignment)> Constants(Value map) =>
         map.Entries.Where(e => !e.Value.IsNull).Select(e => (e.Key, new Property(null, new Literal(e.Value), e.Value.At)));
 
-    /// <exception cref="EvaluationException">The file is broken: without it another system would be judged.</exception>
+    /// <summary>Reads the assignments in a <c>.tfvars</c> file.</summary>
+    /// <exception cref="EvaluationException">The file is invalid. Ignoring it would analyze a different system.</exception>
     private static IEnumerable<(string, Property)> Attributes(ManifestFile file)
     {
         var errors = new List<EvaluationException>();
-        return Parse(file, errors) is var body && errors is [var broken, ..]
-            ? throw broken
-            : body.Attributes.Select(a => (a.Key, a.Value));
+        var body = Parse(file, errors);
+        if (errors is [var error, ..])
+        {
+            throw error;
+        }
+
+        return body.Attributes.Select(a => (a.Key, a.Value));
     }
 
     private sealed record ModuleSource(string Path, HclBlock Body, List<EvaluationException> Errors);

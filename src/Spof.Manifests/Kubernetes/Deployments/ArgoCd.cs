@@ -8,7 +8,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>What an <c>Application</c> or <c>ApplicationSet</c> deploys of the tree.</summary>
+/// <summary>Finds the deployments that an Argo CD <c>Application</c> or <c>ApplicationSet</c> defines.</summary>
 internal static partial class ArgoCd
 {
     private static readonly string[] KustomizeFields =
@@ -40,7 +40,11 @@ internal static partial class ArgoCd
             ],
         };
 
-    /// <summary>What is not read of a source in the tree may change all that it makes. That is a gap of its deployment, so that one of another environment does not count.</summary>
+    /// <summary>Creates the deployment of an application source, or returns null if the source deploys nothing.</summary>
+    /// <remarks>
+    /// An unsupported field can change everything that a source renders. Its gap is attached to the deployment, so that it is
+    /// ignored if the deployment belongs to another environment.
+    /// </remarks>
     private static Deployment? OfSource(Value application, Value source, Rendering rendering)
     {
         var folder = Deployment.Locate(source["path"].Text, rendering.Files)
@@ -83,7 +87,7 @@ internal static partial class ArgoCd
             );
         }
 
-        // A source that only lends its values to another one deploys nothing.
+        // A source that only provides values files to another source deploys nothing.
         if (folder is null && (source["ref"].IsNull || !source["path"].IsNull))
         {
             rendering.Gaps.Add(
@@ -110,7 +114,7 @@ internal static partial class ArgoCd
         return overlay with { Render = r => ObjectValues.InNamespace(overlay.Render(r), ns) };
     }
 
-    /// <summary>Files in the folder of a source stand over what the application says of it.</summary>
+    /// <summary>Applies the <c>.argocd-source*.yaml</c> files in the source folder, which override the application.</summary>
     private static Value WithOverrides(Value source, string? folder, string application, Rendering rendering) =>
         folder is null
             ? source
@@ -127,7 +131,10 @@ internal static partial class ArgoCd
                 At = source.At,
             };
 
-    /// <summary>Plain manifests, relative to their folder. None where they hold no workload, or patterns choose among them: those are read as they lie.</summary>
+    /// <summary>Returns the folder-relative paths of the plain manifests in a folder.</summary>
+    /// <returns>
+    /// An empty array if the manifests contain no workload or are filtered by patterns. They are then read as ordinary files.
+    /// </returns>
     private static string[] ManifestsIn(string folder, Value options, Rendering rendering)
     {
         var files = rendering.Files;
@@ -144,23 +151,12 @@ internal static partial class ArgoCd
             : [];
     }
 
-    /// <summary>A path that begins with a slash, or with the name of another source, starts at the root of a repository.</summary>
+    /// <summary>Reads the Helm values of a source from its files, inline values and parameters.</summary>
     private static Value ValuesOf(Value helm, string? folder, Rendering rendering)
     {
         var paths = helm["valueFiles"]
-            .Items.Select(f =>
-                f with
-                {
-                    Data = f.Text is ['$' or '/', ..]
-                        ? Deployment.Locate(f.Text.Split('/', 2)[^1], rendering.Files)
-                        : RootedPath.Resolve(folder ?? "", f.Text ?? ""),
-                }
-            )
-            .SelectMany(f =>
-                f.Text?.Contains('*') == true && GoRegex.Glob(f.Text) is var glob
-                    ? rendering.Files.Paths.Where(p => glob.IsMatch(p)).Select(p => f with { Data = p }).DefaultIfEmpty(f)
-                    : [f]
-            )
+            .Items.Select(ResolvePath)
+            .SelectMany(ExpandGlob)
             .Where(f =>
                 rendering.Files.Contains(f.Text ?? "") || (helm["ignoreMissingValueFiles"].Data is not true && folder is not null)
             );
@@ -173,6 +169,20 @@ internal static partial class ArgoCd
         helm["parameters"]
             .Items.ForEach(p => HelmValues.Set(values, p["name"].Text ?? "", p["value"], p["forceString"].Data is true));
         return values;
+
+        // A path that starts with a slash or with the name of another source is relative to the repository root.
+        Value ResolvePath(Value path) =>
+            path with
+            {
+                Data = path.Text is ['$' or '/', ..]
+                    ? Deployment.Locate(path.Text.Split('/', 2)[^1], rendering.Files)
+                    : RootedPath.Resolve(folder ?? "", path.Text ?? ""),
+            };
+
+        IEnumerable<Value> ExpandGlob(Value path) =>
+            path.Text?.Contains('*') == true && GoRegex.Glob(path.Text) is var glob
+                ? rendering.Files.Paths.Where(p => glob.IsMatch(p)).Select(p => path with { Data = p }).DefaultIfEmpty(path)
+                : [path];
     }
 
     private static IEnumerable<Value> Generated(Value set, Rendering rendering) =>
@@ -187,21 +197,7 @@ internal static partial class ArgoCd
         from parameters in IsSameOnAllClusters(generator, template, set)
             ? [AnyCluster()]
             : ParametersOf(generator, MayChooseFromTree(template, rendering.Files), rendering)
-        let application = rendering
-            .Budget.Walk(template)
-            .Copy(scalar =>
-                scalar.Data is not string text
-                    ? scalar
-                    : scalar with
-                    {
-                        Data = set["goTemplate"].Data is true
-                            ? new TemplateEngine(rendering.Budget).RenderText(scalar, parameters).Text
-                            : Parameter()
-                                .Replace(text, match =>
-                                    rendering.Budget.Walk(Named(parameters, match.Groups[1].Value.Trim())).Text ?? match.Value
-                                ),
-                    }
-            )
+        let application = rendering.Budget.Walk(template).Copy(scalar => RenderScalar(scalar, parameters, set, rendering))
         select HelmValues.Overlay([
             application,
             .. YamlConversion.Parse(
@@ -213,7 +209,24 @@ internal static partial class ArgoCd
             At = application.At,
         };
 
-    /// <summary>The schema makes the template of a generator name fields that it does not want to change.</summary>
+    private static Value RenderScalar(Value scalar, Value parameters, Value applicationSet, Rendering rendering)
+    {
+        if (scalar.Data is not string text)
+        {
+            return scalar;
+        }
+
+        if (applicationSet["goTemplate"].Data is true)
+        {
+            return scalar with { Data = new TemplateEngine(rendering.Budget).RenderText(scalar, parameters).Text };
+        }
+
+        var substituted = Parameter()
+            .Replace(text, match => rendering.Budget.Walk(Named(parameters, match.Groups[1].Value.Trim())).Text ?? match.Value);
+        return scalar with { Data = substituted };
+    }
+
+    /// <summary>Removes empty fields. The schema requires them in a generator's template, but they override nothing.</summary>
     private static Value WithoutEmpty(Value template) =>
         template.Map is null
             ? template
@@ -226,13 +239,16 @@ internal static partial class ArgoCd
                     .Data,
             };
 
-    /// <summary>Only Argo CD knows its clusters, but where nothing of a cluster goes into the source, one stands for all.</summary>
+    /// <summary>
+    /// Returns whether a cluster generator produces the same source for all clusters. The clusters are known only to Argo CD, but
+    /// in that case one placeholder can represent all of them.
+    /// </summary>
     private static bool IsSameOnAllClusters(Value generator, Value template, Value set) =>
         generator.Entries.ContainsKey("clusters")
         && set["templatePatch"].IsNull
         && !GoText.ToJson(template["spec"]["sources"].Or(template["spec"]["source"])).Contains("{{", StringComparison.Ordinal);
 
-    /// <summary>True where the path of a source, as far as it is fixed, leads into the tree.</summary>
+    /// <summary>Returns whether the constant prefix of a source path can refer to the scanned files.</summary>
     private static bool MayChooseFromTree(Value template, FileSet files) =>
         template["spec"]
             ["sources"]

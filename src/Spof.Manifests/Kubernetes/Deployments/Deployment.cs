@@ -6,22 +6,22 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>A chart with its values, or an overlay: what one command installs.</summary>
+/// <summary>Represents the unit that one command installs: a Helm chart with its values, or a Kustomize overlay.</summary>
 /// <param name="Format">"Helm" or "Kustomize".</param>
-/// <param name="Folder">Folder of the chart or overlay.</param>
-/// <param name="Render">Makes its objects.</param>
+/// <param name="Folder">The folder of the chart or overlay.</param>
+/// <param name="Render">A function that renders the Kubernetes objects.</param>
 internal sealed record Deployment(string Format, string Folder, Func<Rendering, IEnumerable<Value>> Render)
 {
-    /// <summary>The name of its variant, where it has one of its own.</summary>
+    /// <summary>Gets the explicit name of the variant, or null if it must be inferred.</summary>
     public string? Variant { get; init; }
 
-    /// <summary>Else names and paths in which that of an environment may stand, the most telling first.</summary>
+    /// <summary>Gets the names and paths from which the environment can be inferred, most significant first.</summary>
     public IEnumerable<string?> Hints { get; init; } = [];
 
-    /// <summary>A chart that is not in the tree brings what its name tells.</summary>
-    /// <param name="folder">Folder of the chart; null where it is not in the tree.</param>
-    /// <param name="chart">What it is called by who installs it.</param>
-    /// <param name="release">Reads the values.</param>
+    /// <summary>Creates a Helm deployment. A chart that was not scanned renders stub objects based on its name.</summary>
+    /// <param name="folder">The folder of the chart, or null if it is not among the scanned files.</param>
+    /// <param name="chart">The chart reference as written by the installer.</param>
+    /// <param name="release">A function that reads the release and its values.</param>
     public static Deployment OfChart(string? folder, Value chart, Func<Rendering, HelmRelease> release) =>
         new("Helm", folder ?? "", rendering =>
         {
@@ -43,9 +43,9 @@ internal sealed record Deployment(string Format, string Folder, Func<Rendering, 
             return AbsentChart.StandIn(chart, name, release(rendering));
         });
 
-    /// <param name="folder">Folder of the overlay.</param>
-    /// <param name="at">Where it is asked for.</param>
-    /// <param name="changes">Fields of a kustomization that is laid over it.</param>
+    /// <param name="folder">The folder of the overlay.</param>
+    /// <param name="at">The location that references the overlay.</param>
+    /// <param name="changes">The kustomization fields to apply on top of the overlay.</param>
     public static Deployment OfOverlay(string folder, SourcePosition at, params IEnumerable<(string, Value)> changes) =>
         new("Kustomize", folder, rendering =>
             new KustomizeBuild(rendering).Build(Value.MapOf(changes.Prepend(("resources", "."))) with { At = at }, folder)
@@ -54,32 +54,38 @@ internal sealed record Deployment(string Format, string Folder, Func<Rendering, 
             Hints = [folder],
         };
 
-    /// <summary>The only chart of the tree with the name under which one is taken from a registry, unless it wraps that one; else null.</summary>
-    public static string? Published(Value name, FileSet tree) =>
-        (
+    /// <summary>Finds the scanned source of a chart that is installed from a registry.</summary>
+    /// <returns>
+    /// The folder of the only chart with that name, or null. A chart that wraps a dependency of the same name is ignored.
+    /// </returns>
+    public static string? Published(Value name, FileSet tree)
+    {
+        var folders =
             from path in tree.Paths
             where !name.IsNull && RootedPath.FileName(path) == Chart.FileName && !Chart.IsPart(path, tree)
             from chart in tree.Open(path)?.Yaml.Documents ?? []
             where chart["name"]?.Text == name.Text && !(chart["dependencies"]?.Items ?? []).Any(d => d["name"]?.Text == name.Text)
-            select RootedPath.Folder(path)
-        ).ToList()
-            is [var only]
-            ? only
-            : null;
+            select RootedPath.Folder(path);
+        return folders.ToList() is [var only] ? only : null;
+    }
 
-    /// <summary>The folder or file of the tree that a path means; null where there is none. It is written as seen from the root of a repository, of which only a part may be scanned.</summary>
+    /// <summary>Resolves a repository-relative path to a scanned file or folder. Returns null if there is no match.</summary>
+    /// <remarks>Only a subfolder of the repository may have been scanned, so leading segments are skipped as needed.</remarks>
     public static string? Locate(string? path, FileSet tree)
     {
-        var steps = path is null ? null : RootedPath.Resolve("", path.Trim('/'))?.Split('/');
-        return steps is null
-            ? null
-            : Enumerable
-                .Range(0, Math.Max(1, steps.Length - 1))
-                .Select(skipped => string.Join('/', steps[skipped..]))
-                .FirstOrDefault(place =>
-                    place.Length == 0
-                        ? Chart.IsAt("", tree) || KustomizeBuild.FileIn("", tree) is not null
-                        : tree.Contains(place) || tree.In(place).Any()
-                );
+        if (path is null || RootedPath.Resolve("", path.Trim('/'))?.Split('/') is not { } segments)
+        {
+            return null;
+        }
+
+        return Enumerable
+            .Range(0, Math.Max(1, segments.Length - 1))
+            .Select(skipped => string.Join('/', segments[skipped..]))
+            .FirstOrDefault(Exists);
+
+        bool Exists(string candidate) =>
+            candidate.Length == 0
+                ? Chart.IsAt("", tree) || KustomizeBuild.FileIn("", tree) is not null
+                : tree.Contains(candidate) || tree.In(candidate).Any();
     }
 }

@@ -6,14 +6,17 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>Finds and renders all that is deployed by Helm or Kustomize: what the user states, what Argo CD, Flux, Helmfile, Skaffold and scripts choose, and what nobody else uses.</summary>
+/// <summary>
+/// Finds and renders all Helm and Kustomize deployments: those that the user configures, those that Argo CD, Flux, Helmfile,
+/// Skaffold or scripts select, and charts and overlays that nothing references.
+/// </summary>
 internal sealed class DeploymentSearch(ManifestReading reading)
 {
     private const int MaxDeployments = 2000;
 
     private static readonly string[] Inclusions = ["resources", "bases", "components", "transformers", "generators"];
 
-    /// <summary>Words for what runs beside an environment, and not in its place.</summary>
+    /// <summary>Words that name a deployment that runs in addition to an environment instead of replacing it.</summary>
     private static readonly string[] Offshoots = ["dr", "standby", "failover", "canary", "preview"];
 
     private readonly FileSet _files = reading.Files;
@@ -21,10 +24,10 @@ internal sealed class DeploymentSearch(ManifestReading reading)
     private readonly List<(Value Item, RenderedDeployment? Parent)> _followed = [];
     private readonly List<YamlNode> _settings = [];
 
-    /// <summary>The files that went into any of them, and mean nothing by themselves.</summary>
+    /// <summary>Gets the paths of the files that a deployment read. They are not analyzed as standalone manifests.</summary>
     public HashSet<string> Used { get; } = [];
 
-    /// <param name="plain">Files with objects.</param>
+    /// <param name="plain">The files that contain plain Kubernetes objects.</param>
     public List<RenderedDeployment> Find(IReadOnlyList<ManifestFile> plain)
     {
         _settings.AddRange(plain.SelectMany(f => f.Yaml.Documents).Where(d => d["kind"]?.Text is "ConfigMap" or "Secret"));
@@ -88,7 +91,9 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         return whole;
     }
 
-    /// <summary>A path that leads nowhere is an error: else another variant would be judged in its place.</summary>
+    /// <summary>
+    /// Renders a user-configured deployment. An invalid path is an error, or another variant would be analyzed.
+    /// </summary>
     private void RenderStated(Deployment deployment, SourcePosition at, string? fault) =>
         Render(
             deployment with
@@ -101,7 +106,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
             null
         );
 
-    /// <summary><c>dev-portal</c> is a service and no environment, unless there is another portal.</summary>
+    /// <summary>Treats a name such as <c>dev-portal</c> as a service, not an environment, unless another portal exists.</summary>
     private void TellServicesFromEnvironments(List<RenderedDeployment> all)
     {
         var runners = all.SelectMany(d => d.Workloads.Names, (d, name) => (d, name))
@@ -121,7 +126,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
     private string? EnvironmentIn(IEnumerable<string> hints) =>
         hints.Select(hint => EnvironmentNames.NameIn(hint, reading.Environment)).FirstOrDefault(name => name is not null);
 
-    /// <summary>Leaves out what is there by convention and is a part of another one, with all that it chooses.</summary>
+    /// <summary>Returns the deployments, except unreferenced ones that another deployment includes, and their children.</summary>
     private List<RenderedDeployment> WithoutParts()
     {
         var readers = _all.SelectMany(d => d.Rendering.Read, (d, path) => (d, path)).ToLookup(r => r.path, r => r.d);
@@ -140,20 +145,43 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         );
     }
 
-    /// <summary>True where the overlay of an environment is deployed although another one is built on it: a standby, or one beside it that is not of that environment.</summary>
-    private bool LeavesDeployed(string upper, string lower) =>
-        (
+    /// <summary>
+    /// Returns whether an environment's overlay is deployed even though another overlay includes it. That is the case if the
+    /// including overlay is a companion, such as a standby, or a sibling that belongs to a different environment.
+    /// </summary>
+    private bool LeavesDeployed(string upper, string lower)
+    {
+        if (
             EnvironmentIn([RootedPath.FileName(lower)]) is not null
             && upper.Split('/', '-', '_').Except(lower.Split('/', '-', '_')).Any(Offshoots.Contains)
         )
-        || (
-            upper.Count('/') == lower.Count('/')
-            && upper.Split('/').Zip(lower.Split('/')).Where(steps => steps.First != steps.Second).ToList() is [var (above, below)]
-            && EnvironmentIn([below]) is { } environment
-            && (EnvironmentIn([above]) is { } other ? !EnvironmentNames.AreSame(environment, other) : below == environment)
-        );
+        {
+            return true;
+        }
 
-    /// <summary>Those that are no component and that no other one takes in; one among tests or examples takes nothing from the product. Of a cycle, any.</summary>
+        if (upper.Count('/') != lower.Count('/'))
+        {
+            return false;
+        }
+
+        var differingSegments = upper.Split('/').Zip(lower.Split('/')).Where(pair => pair.First != pair.Second).ToList();
+        if (
+            differingSegments is not [var (includingSegment, includedSegment)]
+            || EnvironmentIn([includedSegment]) is not { } environment
+        )
+        {
+            return false;
+        }
+
+        return EnvironmentIn([includingSegment]) is { } other
+            ? !EnvironmentNames.AreSame(environment, other)
+            : includedSegment == environment;
+    }
+
+    /// <summary>Returns the kustomizations that are not components and that no other kustomization includes.</summary>
+    /// <remarks>
+    /// A product overlay that only tests or examples include is still a root. For a cycle, an arbitrary member is returned.
+    /// </remarks>
     private IEnumerable<string> TopKustomizations()
     {
         var all = _files
@@ -178,7 +206,8 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         static bool IsComponent(YamlNode? content) => content?["kind"]?.Text == "Component";
     }
 
-    /// <summary>Each chart with its own values, and with each further file of values. <c>prod-eu</c> stands over <c>prod</c>, where there are both.</summary>
+    /// <summary>Renders each chart with its default values and with each additional values file.</summary>
+    /// <remarks>If both exist, a file such as <c>prod-eu</c> is applied on top of <c>prod</c>.</remarks>
     private void RenderCharts(string[] charts)
     {
         var variants = ValuesFiles.Find(charts, Used, reading).ToLookup(v => v.Chart);
@@ -207,7 +236,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
     }
 
     /// <param name="stated">The release.</param>
-    /// <param name="start">Where the paths of its values start; null for the chart.</param>
+    /// <param name="start">The folder that the values paths are relative to, or null for the chart folder.</param>
     private static Deployment OfRelease(StatedRelease stated, string? start = null)
     {
         var folder = RootedPath.Resolve("", stated.Chart);
@@ -235,7 +264,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         }
     }
 
-    /// <summary>The tool for which an object chooses what is deployed; null for all other objects.</summary>
+    /// <summary>Returns the deployment tool, such as "Flux", that an object configures, or null for other objects.</summary>
     public static string? ToolOf(string? version, string? kind) =>
         kind is not ("Application" or "ApplicationSet" or "HelmRelease" or "Kustomization" or "Config")
             ? null
@@ -269,7 +298,7 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         }
     }
 
-    /// <summary>Returns the files that were read for the choice.</summary>
+    /// <summary>Renders the deployments that a tool selects, and returns the paths that were read to select them.</summary>
     private HashSet<string> Follow(
         string tool,
         SourcePosition at,
@@ -285,14 +314,12 @@ internal sealed class DeploymentSearch(ManifestReading reading)
         {
             foreach (var deployment in chosen(rendering))
             {
-                Render(
-                    _all.Count < MaxDeployments
-                        ? deployment
-                        : throw new EvaluationException($"more than {MaxDeployments} charts and overlays are selected"),
-                    at,
-                    choice,
-                    parent
-                );
+                if (_all.Count >= MaxDeployments)
+                {
+                    throw new EvaluationException($"more than {MaxDeployments} charts and overlays are selected");
+                }
+
+                Render(deployment, at, choice, parent);
             }
         });
         reading.AddGaps(rendering.Gaps.Select(gap => gap with { Deploys = tool, Subject = GapSubject.Rendering }));

@@ -8,11 +8,11 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>What a <c>HelmRelease</c> or <c>Kustomization</c> of Flux deploys.</summary>
-/// <param name="item">The object.</param>
-/// <param name="beside">The objects that are deployed with it, among which are those that it takes values from.</param>
-/// <param name="settings">The ConfigMaps and Secrets that stand in the files of the tree.</param>
-/// <param name="files">The tree.</param>
+/// <summary>Creates the deployment that a Flux <c>HelmRelease</c> or <c>Kustomization</c> defines.</summary>
+/// <param name="item">The Flux object.</param>
+/// <param name="beside">The objects that are deployed with it, which can provide its values.</param>
+/// <param name="settings">The ConfigMaps and Secrets in the scanned files.</param>
+/// <param name="files">The scanned files.</param>
 internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnumerable<YamlNode> settings, FileSet files)
 {
     private static readonly string[] KustomizeFields = ["namePrefix", "nameSuffix", "images", "patches", "components"];
@@ -30,7 +30,7 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
         var folder = isInGit ? Deployment.Locate(chart.Text, files) : Deployment.Published(chart, files);
         var target = _spec["targetNamespace"].Text;
 
-        // Files of values start at the root of the source, which is the chart itself where that is published.
+        // Values files are relative to the root of the source. For a published chart, that is the chart itself.
         var paths = _spec["chart"]
             ["spec"]["valuesFiles"]
             .Items.FindAll(_ => isInGit || folder is not null)
@@ -60,7 +60,10 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
         };
     }
 
-    /// <summary>None where its path is not in the tree. A folder without a kustomization is taken with all that lies below it.</summary>
+    /// <summary>
+    /// Returns the deployment of a <c>Kustomization</c>, or nothing if its path is not among the scanned files.
+    /// </summary>
+    /// <remarks>A folder without a kustomization file is included recursively.</remarks>
     public IEnumerable<Deployment> Overlay(Rendering choosing)
     {
         if (Deployment.Locate(_spec["path"].Text, files) is not { } folder)
@@ -100,7 +103,7 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
                 .FirstOrDefault(inner => KustomizeBuild.FileIn(RootedPath.Resolve(folder, inner), files) is not null, relative);
     }
 
-    /// <summary>The values of the release itself stand over those that it takes from other objects, but not over one with a <c>targetPath</c>.</summary>
+    /// <summary>Merges the values of a release. Inline values override <c>valuesFrom</c> without a <c>targetPath</c>.</summary>
     private Value ValuesOver(Value ofFiles, bool isRendered, Rendering rendering)
     {
         var taken = _spec["valuesFrom"].Items.Select(r => (Path: r["targetPath"].Text, Text: TextOf(r))).ToList();
@@ -112,20 +115,20 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
         taken.FindAll(t => t is { Path: not null, Text.IsNull: false }).ForEach(t => HelmValues.Set(values, t.Path!, t.Text));
         return values;
 
-        Value TextOf(Value reference) =>
-            DataOf(reference, rendering, isRendered && MayHoldCounts(reference) ? GapKind.Error : GapKind.Unread)[
-                reference["valuesKey"].Text ?? "values.yaml"
-            ]
-                .Or(
-                    reference["targetPath"].IsNull
-                        ? Value.Null
-                        : new(Doubt.StandIn, reference.At)
-                        {
-                            Unknown = new("Flux reads it from an object that is not in the scanned files"),
-                        }
-                );
+        Value TextOf(Value reference)
+        {
+            var gapKind = isRendered && MayHoldCounts(reference) ? GapKind.Error : GapKind.Unread;
+            var text = DataOf(reference, rendering, gapKind)[reference["valuesKey"].Text ?? "values.yaml"];
+            var fallback = reference["targetPath"].IsNull
+                ? Value.Null
+                : new(Doubt.StandIn, reference.At)
+                {
+                    Unknown = new("Flux reads it from an object that is not in the scanned files"),
+                };
+            return text.Or(fallback);
+        }
 
-        // Beside other values, a Secret is there for the passwords.
+        // If other values are present, a Secret is assumed to contain only passwords.
         bool MayHoldCounts(Value reference) =>
             reference["targetPath"].IsNull
             && (
@@ -138,7 +141,10 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
             );
     }
 
-    /// <summary>Among the objects that are deployed with it; else the nearest in the tree that is of no other environment, where that is one.</summary>
+    /// <summary>
+    /// Finds a referenced ConfigMap or Secret among the objects deployed with this one. Falls back to the nearest scanned object
+    /// that does not belong to another environment, if it is unique.
+    /// </summary>
     private Value SourceOf(Value reference)
     {
         var (name, own) = (reference["name"].Text, item.At!.Path);
@@ -181,7 +187,8 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
             );
     }
 
-    /// <summary>A variable that nobody sets stays as it is written, unless it has a default. That is not known to count where a ConfigMap is missing.</summary>
+    /// <summary>Applies <c>postBuild</c> substitution. An unset variable takes its default or is left unchanged.</summary>
+    /// <remarks>If a referenced ConfigMap is missing, a value that uses an unset variable is marked as unknown.</remarks>
     private IEnumerable<Value> Substitute(IEnumerable<Value> objects, Rendering rendering)
     {
         var variables = HelmValues.Overlay([
@@ -191,15 +198,25 @@ internal sealed partial class Flux(Value item, IEnumerable<Value> beside, IEnume
         var doubt = _spec["postBuild"]["substituteFrom"].Items.Exists(r => r.ObjectKind == "ConfigMap" && SourceOf(r).IsNull)
             ? new Doubt("a ConfigMap that is not in the scanned files may set it")
             : null;
-        return objects.Select(o =>
-            o.Copy(scalar =>
-                scalar.Data is string text && Variable().Replace(text, ValueOf) is var made && made != text
-                    ? (scalar with { Data = YamlConversion.Resolve(made, isHelm: false) }).DependingOn(
-                        Variable().Matches(text).Any(m => variables[m.Groups[1].Value].IsNull) ? doubt : null
-                    )
-                    : scalar
-            )
-        );
+        return objects.Select(o => o.Copy(SubstituteScalar));
+
+        Value SubstituteScalar(Value scalar)
+        {
+            if (scalar.Data is not string text)
+            {
+                return scalar;
+            }
+
+            var substituted = Variable().Replace(text, ValueOf);
+            if (substituted == text)
+            {
+                return scalar;
+            }
+
+            var result = scalar with { Data = YamlConversion.Resolve(substituted, isHelm: false) };
+            var usesUnsetVariable = Variable().Matches(text).Any(m => variables[m.Groups[1].Value].IsNull);
+            return result.DependingOn(usesUnsetVariable ? doubt : null);
+        }
 
         string ValueOf(Match match) =>
             rendering.Budget.Walk(variables[match.Groups[1].Value]).Text ?? match.Groups[match.Groups[2].Success ? 2 : 0].Value;

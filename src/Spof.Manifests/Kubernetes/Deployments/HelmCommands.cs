@@ -6,12 +6,16 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>Commands of scripts and pipelines that install a chart of the tree with files of values; or without files, into an environment or in a script that is called after deploying.</summary>
+/// <summary>Finds the <c>helm install</c> and <c>helm upgrade</c> commands in scripts and pipelines.</summary>
+/// <remarks>
+/// A command counts if it installs a scanned chart and passes values files, targets an environment, or sets values in a script
+/// whose name contains "deploy".
+/// </remarks>
 internal static class HelmCommands
 {
     private const int MaxFiles = 20;
 
-    /// <summary>Words in the names of scripts that install a chart to try it.</summary>
+    /// <summary>Words in the names of scripts that install a chart only to test it.</summary>
     private static readonly string[] Trials = ["e2e", "lint", "smoke", "kind", "minikube"];
 
     private static readonly string[] WithValue =
@@ -54,7 +58,7 @@ internal static class HelmCommands
         from deployment in OfArguments(command.Words, command.At, script, files)
         select (deployment, command.At);
 
-    /// <summary>The task <c>HelmDeploy</c> of Azure Pipelines, as the command that it runs.</summary>
+    /// <summary>Converts each Azure Pipelines <c>HelmDeploy</c> task to the arguments of the command that it runs.</summary>
     private static List<(IEnumerable<string> Words, SourcePosition At)> TasksIn(ManifestFile file)
     {
         var tasks = new List<(IEnumerable<string>, SourcePosition)>();
@@ -153,23 +157,46 @@ internal static class HelmCommands
 
         IEnumerable<Gap> GapsOf(PathReading reading)
         {
-            // A pipeline often writes the file of its secrets itself.
-            var lacking = named
+            // Pipelines often generate their secrets file, so a missing one is not an error.
+            var missingFilesByIsSecret = named
                 .Where(word => !reading.Places.ContainsKey(word))
                 .ToLookup(word => word.Contains("secret", StringComparison.OrdinalIgnoreCase));
-            var open =
-                lacking.Contains(false) ? "a referenced values file is not in the scanned files"
-                : Given(HelmValues.Options).Exists(word => word.StartsWith('$')) ? "the values set here depend on a variable"
-                : named.Count == 0 && script.IsOpen(chart, PathReading.None) ? "the chart installed here depends on a variable"
-                : null;
-            return new[]
+            var foundGaps = new List<Gap>();
+            if (DescribeUnresolvedInput(missingFilesByIsSecret.Contains(false)) is { } reason)
             {
-                open is null
-                    ? null
-                    : new Gap(at, $"Helm: {open}; specify the release under 'inputs.manifests.helm' in spof.yml.", GapKind.Error),
-                lacking.Contains(true) ? new Gap(at, "Helm: the referenced secrets file is not in the scanned files.") : null,
-                more.Count > 0 ? new Gap(at, "Helm: the options that a variable adds here are not read.") : null,
-            }.OfType<Gap>();
+                foundGaps.Add(
+                    new Gap(at, $"Helm: {reason}; specify the release under 'inputs.manifests.helm' in spof.yml.", GapKind.Error)
+                );
+            }
+
+            if (missingFilesByIsSecret.Contains(true))
+            {
+                foundGaps.Add(new Gap(at, "Helm: the referenced secrets file is not in the scanned files."));
+            }
+
+            if (more.Count > 0)
+            {
+                foundGaps.Add(new Gap(at, "Helm: the options that a variable adds here are not read."));
+            }
+
+            return foundGaps;
+        }
+
+        string? DescribeUnresolvedInput(bool isValuesFileMissing)
+        {
+            if (isValuesFileMissing)
+            {
+                return "a referenced values file is not in the scanned files";
+            }
+
+            if (Given(HelmValues.Options).Exists(word => word.StartsWith('$')))
+            {
+                return "the values set here depend on a variable";
+            }
+
+            return named.Count == 0 && script.IsOpen(chart, PathReading.None)
+                ? "the chart installed here depends on a variable"
+                : null;
         }
 
         List<string> Given(params string[] options) => [.. given.Where(g => options.Contains(g.Option)).Select(g => g.Word)];
@@ -185,7 +212,6 @@ internal static class HelmCommands
                 && RootedPath.FileName(at.Path).Contains("deploy", StringComparison.OrdinalIgnoreCase)
             );
 
-        // What has no position yet comes from the command.
         Value WithAssigned(Value all) =>
             HelmValues
                 .Options.SelectMany(
@@ -200,40 +226,51 @@ internal static class HelmCommands
                         _ => Doubt.StandIn
                     )
                 )
-                .Copy(value =>
-                    value.At is not null ? value
-                    : value.Text?.Contains('$') == true ? new(Doubt.StandIn, at) { Unknown = new("a script sets it") }
-                    : value with { At = at }
-                );
+                .Copy(AttributeToCommand);
+
+        // A value without a source position was set by this command.
+        Value AttributeToCommand(Value value)
+        {
+            if (value.At is not null)
+            {
+                return value;
+            }
+
+            return value.Text?.Contains('$') == true
+                ? new(Doubt.StandIn, at) { Unknown = new("a script sets it") }
+                : value with
+                {
+                    At = at,
+                };
+        }
     }
 
-    /// <summary>Each has a place for the chart, and for the files that are found. A chart of which nothing is known is one that the values fit.</summary>
+    /// <summary>Returns each possible resolution of the chart path and of the values files that can be found.</summary>
+    /// <remarks>If the chart path is entirely unknown, the charts that match the values files are used.</remarks>
     private static List<PathReading> ReadingsOf(string chart, List<string> values, Script script, FileSet files)
     {
         var charts = Chart.AllIn(files);
         var readings = script.Read(chart, PathReading.None, folder => Chart.IsAt(folder, files), charts);
         if (readings.Count == 0 && script.IsOpen(chart, PathReading.None))
         {
-            readings =
-            [
-                .. WithValues([PathReading.None])
-                    .SelectMany(reading =>
-                        script.Read(chart, reading, charts.Contains, []) is [_, ..] tied
-                            ? tied
-                            : (
-                                values
-                                    .Select(word => reading.Places.GetValueOrDefault(word))
-                                    .FirstOrDefault(path => path is not null)
-                                    is { } file
-                                    ? ValuesFiles.ChartsFor(file, charts, files)
-                                    : charts
-                            ).Select(folder => reading with { Places = reading.Places.SetItem(chart, folder) })
-                    )
-                    .Take(Script.MaxReadings),
-            ];
+            readings = [.. WithValues([PathReading.None]).SelectMany(InferChart).Take(Script.MaxReadings)];
         }
 
         return WithValues(readings);
+
+        IEnumerable<PathReading> InferChart(PathReading resolution)
+        {
+            if (script.Read(chart, resolution, charts.Contains, []) is [_, ..] resolvedByVariables)
+            {
+                return resolvedByVariables;
+            }
+
+            var valuesFile = values
+                .Select(word => resolution.Places.GetValueOrDefault(word))
+                .FirstOrDefault(path => path is not null);
+            var folders = valuesFile is null ? charts : ValuesFiles.ChartsFor(valuesFile, charts, files);
+            return folders.Select(folder => resolution with { Places = resolution.Places.SetItem(chart, folder) });
+        }
 
         List<PathReading> WithValues(List<PathReading> start) =>
             values
@@ -249,19 +286,18 @@ internal static class HelmCommands
                     ]
                 );
 
-        // "$TEMP/values.yaml" does not mean the defaults.
-        IEnumerable<string> Candidates(PathReading known) =>
-            files.Paths.Where(path =>
+        // A chart's own values.yaml is excluded: "$TEMP/values.yaml" does not refer to the defaults.
+        IEnumerable<string> Candidates(PathReading known)
+        {
+            var paths = files.Paths.Where(path =>
                 (FileNames.IsYaml(path) || FileNames.IsJson(path))
                 && !Chart.IsPart(path, files)
                 && !(
                     RootedPath.FileName(path) is "values.yaml" or "values.schema.json" or Chart.FileName
                     && Chart.IsAt(RootedPath.Folder(path), files)
                 )
-            )
-                is var all
-            && known.Places.TryGetValue(chart, out var folder)
-                ? Chart.FilesFor(folder, all, files)
-                : all;
+            );
+            return known.Places.TryGetValue(chart, out var folder) ? Chart.FilesFor(folder, paths, files) : paths;
+        }
     }
 }

@@ -6,11 +6,12 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>The releases of a Helmfile in each of its environments. Its parts are templates, each of which sees the values of those before it.</summary>
+/// <summary>Reads the releases of a Helmfile for each of its environments.</summary>
+/// <remarks>Each YAML document in the file is a template that can use the values of the preceding documents.</remarks>
 /// <param name="file">The Helmfile.</param>
-/// <param name="rendering">Reads it.</param>
-/// <param name="given">What the Helmfile that nests it lays over its values.</param>
-/// <param name="nesting">How many others are around it.</param>
+/// <param name="rendering">The context that is used to open files and record gaps.</param>
+/// <param name="given">The values that the parent Helmfile overrides, or null.</param>
+/// <param name="nesting">The number of enclosing Helmfiles.</param>
 internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? given = null, int nesting = 0)
 {
     private const string Default = "default";
@@ -24,10 +25,10 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? gi
             || RootedPath.FileName(RootedPath.Folder(plain)) == "helmfile.d"
         );
 
-    /// <exception cref="EvaluationException">A part fails.</exception>
+    /// <exception cref="EvaluationException">A document cannot be rendered.</exception>
     public IEnumerable<Deployment> Deployments() => Environments().DefaultIfEmpty(Default).SelectMany(Deployments);
 
-    /// <summary>Its own; where it names none, those of the files that it nests.</summary>
+    /// <summary>Returns the environments of this file or, if it declares none, those of its nested Helmfiles.</summary>
     private IEnumerable<string> Environments() =>
         States(Default).FirstOrDefault(s => s["environments"].IsTrue())?["environments"].Entries.Keys
         ?? Nested(Default, States(Default).LastOrDefault(Value.Null)).SelectMany(inner => inner.Environments()).Distinct();
@@ -53,7 +54,7 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? gi
             );
     }
 
-    /// <summary>One that is not in the tree is a gap, and the others go on.</summary>
+    /// <summary>Opens the nested Helmfiles. A missing file is recorded as a gap and skipped.</summary>
     private List<Helmfile> Nested(string environment, Value state)
     {
         var nested = new List<Helmfile>();
@@ -81,7 +82,7 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? gi
         return nested;
     }
 
-    /// <summary>Lists of a template come before those of the release; else the release wins.</summary>
+    /// <summary>Merges inherited templates into a release. Lists are concatenated; otherwise the release wins.</summary>
     private Value WithInherited(Value release, Value templates, int depth)
     {
         rendering.Budget.Spend(depth < Budget.MaxDepth ? 100 : throw EvaluationException.TooDeep(release.At));
@@ -110,7 +111,7 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? gi
         return sum;
     }
 
-    /// <summary>What is stated after each part and each base.</summary>
+    /// <summary>Returns the accumulated state after each document, including the document's <c>bases</c>.</summary>
     private IEnumerable<Value> States(string environment)
     {
         var (state, line) = (Value.Null, 1);
@@ -168,22 +169,30 @@ internal sealed class Helmfile(ManifestFile file, Rendering rendering, Value? gi
         return new(release["name"].Text ?? "", release["namespace"].Text, values);
     }
 
-    /// <summary>Maps that stand in place, files, and files that are templates.</summary>
-    private Value Layers(Value list, Value context, Rendering own, bool mayLack = false) =>
-        HelmValues.Overlay(
+    /// <summary>Merges a list whose entries are inline maps, values files or <c>.gotmpl</c> templates.</summary>
+    private Value Layers(Value list, Value context, Rendering own, bool mayLack = false)
+    {
+        return HelmValues.Overlay(
             from entry in list.Items
-            let path = entry.Text is null
-                ? null
-                : entry with
-                {
-                    Data = new TemplateEngine(own.Budget).RenderText(entry, context).Text,
-                }
+            let path = RenderPath(entry)
             where path is null || !mayLack || own.Files.Contains(RootedPath.Resolve(file.Folder, path.Text!) ?? "")
-            select path is null ? entry
-            : path.Text!.EndsWith(".gotmpl", StringComparison.Ordinal) && own.Open(file.Folder, path) is var template
-                ? Evaluate(new(template.Text, template.Start), context, own)
-            : own.ValuesIn(file.Folder, path)
+            select path is null ? entry : ReadFile(path)
         );
+
+        Value? RenderPath(Value entry) =>
+            entry.Text is null ? null : entry with { Data = new TemplateEngine(own.Budget).RenderText(entry, context).Text };
+
+        Value ReadFile(Value path)
+        {
+            if (!path.Text!.EndsWith(".gotmpl", StringComparison.Ordinal))
+            {
+                return own.ValuesIn(file.Folder, path);
+            }
+
+            var template = own.Open(file.Folder, path);
+            return Evaluate(new(template.Text, template.Start), context, own);
+        }
+    }
 
     private static Value Evaluate(Value text, Value context, Rendering own) =>
         HelmValues.Overlay(

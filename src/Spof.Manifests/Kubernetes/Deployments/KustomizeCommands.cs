@@ -4,7 +4,10 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>Commands of scripts and pipelines that apply an overlay of the tree: <c>kubectl apply -k</c>, or a build that is piped into <c>kubectl apply</c>.</summary>
+/// <summary>
+/// Finds the commands in scripts and pipelines that apply a scanned overlay: <c>kubectl apply -k</c>, or a build that is piped
+/// into <c>kubectl apply</c>.
+/// </summary>
 internal static class KustomizeCommands
 {
     public static IEnumerable<(Deployment Deployment, SourcePosition At)> DeploymentsOf(FileSet files) =>

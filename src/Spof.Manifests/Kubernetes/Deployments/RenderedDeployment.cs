@@ -2,22 +2,22 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>Who says that something is deployed, the most trusted first.</summary>
+/// <summary>Specifies what selected a deployment, from the most to the least trusted.</summary>
 internal enum Choice
 {
     User,
 
-    /// <summary>Argo CD, Flux or Terraform, which keep a cluster as the tree says.</summary>
+    /// <summary>Argo CD, Flux or Terraform, which keep a cluster in sync with the repository.</summary>
     Controller,
 
-    /// <summary>Helmfile, Skaffold or a script, which a developer may run too.</summary>
+    /// <summary>Helmfile, Skaffold or a script, which a developer may also run locally.</summary>
     Tool,
 
-    /// <summary>Nobody: it lies in the tree, and is no part of anything else.</summary>
+    /// <summary>Nothing references the chart or overlay; it was found in the scanned files.</summary>
     Convention,
 }
 
-/// <summary>The objects of one deployment.</summary>
+/// <summary>Represents the Kubernetes objects that one chart or overlay renders.</summary>
 internal sealed class RenderedDeployment
 {
     public RenderedDeployment(Deployment deployment, IEnumerable<Value> objects, Rendering rendering, SourcePosition at)
@@ -36,7 +36,7 @@ internal sealed class RenderedDeployment
 
     public Rendering Rendering { get; }
 
-    /// <summary>What asks for it.</summary>
+    /// <summary>Gets the location that selects this deployment.</summary>
     public SourcePosition At { get; }
 
     public List<YamlNode> Objects { get; }
@@ -45,13 +45,13 @@ internal sealed class RenderedDeployment
 
     public Choice Choice { get; init; }
 
-    /// <summary>The deployment among whose objects is the one that chooses it.</summary>
+    /// <summary>Gets the deployment that rendered the object that selects this one, or null.</summary>
     public RenderedDeployment? Parent { get; init; }
 
-    /// <summary>Null for the default.</summary>
+    /// <summary>Gets or sets the name of the variant, or null for the default variant.</summary>
     public string? Variant { get; set; }
 
-    /// <summary>Names and paths that tell it from others, the most telling first.</summary>
+    /// <summary>Gets the names and paths that distinguish this deployment from others, most significant first.</summary>
     public required string[] Hints { get; init; }
 
     public IEnumerable<RenderedDeployment> Lineage => (Parent?.Lineage ?? []).Append(this);
@@ -60,7 +60,7 @@ internal sealed class RenderedDeployment
 
     public Purpose Purpose => SideFolders.PurposeOf(Root.At.Path);
 
-    /// <summary>Where a part fails, nobody knows what that would have deployed.</summary>
+    /// <summary>Gets the rendering gaps. An error also means that some deployed objects are unknown.</summary>
     public IEnumerable<Gap> Gaps =>
         Rendering.Gaps.Select(gap =>
             gap with
@@ -70,7 +70,8 @@ internal sealed class RenderedDeployment
             }
         );
 
-    /// <summary>True for two forms of the same, which are not installed side by side. One chart or base may serve many services of an environment.</summary>
+    /// <summary>Returns whether two deployments are alternatives of each other, and so are not installed together.</summary>
+    /// <remarks>Sharing a chart or base is not sufficient, because it can serve many services in one environment.</remarks>
     public bool Excludes(RenderedDeployment other)
     {
         var areChosen = Choice != Choice.Convention && other.Choice != Choice.Convention;
@@ -80,15 +81,22 @@ internal sealed class RenderedDeployment
         );
         var areAlike =
             Choice == other.Choice && (Variant is null) == (other.Variant is null) && EnvironmentNames.AreSame(own, others);
-        return areChosen && areAlike ? Workloads.Ids.Overlaps(other.Workloads.Ids)
-            : Format != other.Format || (areChosen && Choice != Choice.User && other.Choice != Choice.User)
-                ? Workloads.Resemble(other.Workloads)
-            : Workloads.Names.Overlaps(other.Workloads.Names)
-                || (!areAlike && (Format == "Helm" ? Folder == other.Folder : Workloads.Files.Overlaps(other.Workloads.Files)));
+        if (areChosen && areAlike)
+        {
+            return Workloads.Ids.Overlaps(other.Workloads.Ids);
+        }
+
+        if (Format != other.Format || (areChosen && Choice != Choice.User && other.Choice != Choice.User))
+        {
+            return Workloads.Resemble(other.Workloads);
+        }
+
+        return Workloads.Names.Overlaps(other.Workloads.Names)
+            || (!areAlike && (Format == "Helm" ? Folder == other.Folder : Workloads.Files.Overlaps(other.Workloads.Files)));
     }
 
-    /// <param name="other">Another deployment.</param>
-    /// <param name="exceptIn">A kind of object whose content may differ.</param>
+    /// <param name="other">The deployment to compare with.</param>
+    /// <param name="exceptIn">An object kind whose content may differ, or null.</param>
     public bool HasObjectsOf(RenderedDeployment other, string? exceptIn = null) =>
         Objects.Count == other.Objects.Count
         && Objects
@@ -99,7 +107,7 @@ internal sealed class RenderedDeployment
             );
 }
 
-/// <summary>What tells whether two sets of objects deploy the same workloads.</summary>
+/// <summary>Holds the workload names, files and images that show whether two sets of objects deploy the same workloads.</summary>
 internal sealed class WorkloadSet
 {
     private readonly HashSet<string> _ownImages;
@@ -136,9 +144,9 @@ internal sealed class WorkloadSet
 
     public int Count => Names.Count;
 
-    /// <summary>Formats name their objects differently, and run the same images.</summary>
+    /// <summary>Returns whether the sets share a workload name or an image. Names can differ between formats.</summary>
     public bool Resemble(WorkloadSet other) => Names.Overlaps(other.Names) || _ownImages.Overlaps(other._ownImages);
 
-    /// <summary>True where it runs a program of the repository that none of the others does.</summary>
+    /// <summary>Returns whether this set runs an application image that none of the other sets runs.</summary>
     public bool RunsMoreThan(IEnumerable<WorkloadSet> others) => _ownImages.Except(others.SelectMany(o => o._ownImages)).Any();
 }

@@ -4,17 +4,17 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>One way to read the paths of a command.</summary>
-/// <param name="Variables">What its variables stand for then.</param>
-/// <param name="Places">The files and folders of the tree that its words mean.</param>
+/// <summary>Represents one possible resolution of the paths in a script command.</summary>
+/// <param name="Variables">The value that is assumed for each variable.</param>
+/// <param name="Places">The scanned file or folder that each argument refers to.</param>
 internal sealed record PathReading(ImmutableDictionary<string, string> Variables, ImmutableDictionary<string, string> Places)
 {
     public static PathReading None { get; } = new([], []);
 }
 
 /// <summary>
-/// A script or pipeline, with what its paths mean in the tree. A variable in a path stands for what the file assigns to it; where that leads nowhere, for all that
-/// makes the path fit: <c>values-$STAGE.yaml</c> means each file of such a name.
+/// Represents a script or pipeline and resolves its paths to scanned files. A variable in a path takes the values that the file
+/// assigns to it. If those match nothing, it is a wildcard: <c>values-$STAGE.yaml</c> matches every file with such a name.
 /// </summary>
 internal sealed partial class Script
 {
@@ -38,7 +38,7 @@ internal sealed partial class Script
 
     public ManifestFile File { get; }
 
-    /// <summary>A line that begins with an option goes on with the one before it, as in the folded texts of a pipeline.</summary>
+    /// <summary>Gets the commands. A line that starts with an option continues the previous line, as in folded YAML.</summary>
     public IEnumerable<(string[] Words, SourcePosition At)> Commands =>
         from command in ScriptCommands.CommandsInFile(new(File.Path, _text, () => _text))
         select (
@@ -46,18 +46,21 @@ internal sealed partial class Script
             command.At
         );
 
-    /// <summary>Those in which one of some words stands.</summary>
+    /// <summary>Returns the scripts and pipelines that contain any of the specified words.</summary>
     public static IEnumerable<Script> With(FileSet files, params string[] words) =>
         from path in files.Paths
         let file = ScriptCommands.IsScript(RootedPath.FileName(path)) || ScriptCommands.IsPipeline(path) ? files.Open(path) : null
         where file is not null && words.Any(word => file.Text.Contains(word, StringComparison.OrdinalIgnoreCase))
         select new Script(file);
 
-    /// <summary>What a pipeline or a shell fills in holds spaces and brackets, which would end the word or the command.</summary>
+    /// <summary>
+    /// Rewrites pipeline expressions and shell substitutions as <c>${name}</c>. Their spaces and brackets would otherwise end the
+    /// word or the command.
+    /// </summary>
     public static string WithPlainVariables(string text) =>
         Expression().Replace(text, match => $"${{{NoWord().Replace(match.Groups["name"].Value.Trim(), "_")}}}");
 
-    /// <summary>Without the braces, which mean something in values.</summary>
+    /// <summary>Replaces each variable with <c>$VARIABLE</c>, because braces have a meaning in Helm values.</summary>
     public static string WithNamelessVariables(string word) => Variable().Replace(word, "$$VARIABLE");
 
     public static string Fill(string word, PathReading known)
@@ -70,10 +73,10 @@ internal sealed partial class Script
         return word;
     }
 
-    /// <summary>True for a word of which nothing is known, not even from what the file assigns.</summary>
+    /// <summary>Returns whether a word can consist only of unknown variables after the file's assignments are applied.</summary>
     public bool IsOpen(string word, PathReading known) => Assigned(word, known).Exists(form => SaysNothing(Fill(word, form)));
 
-    /// <summary>A reading for each of some places that a word may mean; none where it fits none, or would fit any.</summary>
+    /// <summary>Returns a resolution for each path that a word can refer to; none if it matches no path or every path.</summary>
     public List<PathReading> Read(string word, PathReading known, Func<string, bool> isPlace, IEnumerable<string> candidates)
     {
         return Assigned(word, known).SelectMany(Fitting).Take(MaxReadings).ToList() is [_, ..] found
@@ -94,7 +97,8 @@ internal sealed partial class Script
     private static bool SaysNothing(string path) =>
         path.Contains('$') && Variable().Replace(path, "").Trim('.', '/', '\\') is "" or "yaml" or "yml" or "json";
 
-    /// <summary>Nobody knows in which folder the command runs, so that the end of a path has to fit. A variable at its start is a folder.</summary>
+    /// <summary>Matches a path that contains variables against the candidates. A leading variable represents a folder.</summary>
+    /// <remarks>The working directory of the command is unknown, so only the end of a candidate must match.</remarks>
     private static IEnumerable<PathReading> Matching(string word, string path, PathReading known, IEnumerable<string> candidates)
     {
         var steps = path.Split('/').Where(step => step is not ("" or ".")).ToList();
@@ -124,7 +128,9 @@ internal sealed partial class Script
             );
     }
 
-    /// <summary>Each job of a pipeline may assign something else.</summary>
+    /// <summary>
+    /// Returns each combination of assigned values for a word's variables. Pipeline jobs can assign different ones.
+    /// </summary>
     private List<PathReading> Assigned(string word, PathReading known)
     {
         List<PathReading> forms = [known];
@@ -154,7 +160,7 @@ internal sealed partial class Script
     [GeneratedRegex(@"\$\{(?<name>\w+)[^{}]*\}|\$(?:env:)?(?<name>\w+)")]
     private static partial Regex Variable();
 
-    /// <summary>As shells, Make and the maps and lists of pipelines write it.</summary>
+    /// <summary>Matches a variable assignment in a shell script, a Makefile or a pipeline's map or list.</summary>
     [GeneratedRegex(
         """^[ \t]*(?:- name: (?<name>\w+)\s+value: |(?:export |readonly |local |\$)?(?<name>\w+)(?: ?:?= ?|: ))["']?(?<value>[^"'\s]{1,200})["']?[ \t\r]*(?:#.*)?$""",
         RegexOptions.Multiline

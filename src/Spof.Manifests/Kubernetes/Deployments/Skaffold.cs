@@ -6,7 +6,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>The releases and overlays of a configuration of Skaffold; each profile that changes them is a variant.</summary>
+/// <summary>Reads the releases and overlays of a Skaffold configuration. Each profile that changes them is a variant.</summary>
 internal static class Skaffold
 {
     private static readonly string[] Stages = ["manifests", "deploy"];

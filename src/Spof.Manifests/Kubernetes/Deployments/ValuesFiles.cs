@@ -6,18 +6,21 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>Tells by names and keys which files hold further values for which chart, where nothing in the tree says it.</summary>
+/// <summary>Matches unreferenced Helm values files to charts by their file names and top-level keys.</summary>
 internal static partial class ValuesFiles
 {
-    /// <summary>What the name of a file says beside that it holds values.</summary>
+    /// <summary>Returns a file name without its extension and the word "values": "values-prod.yaml" gives "prod".</summary>
     public static string VariantIn(string name) =>
         string.Concat((FileNames.IsYaml(name) || FileNames.IsJson(name) ? name[..name.LastIndexOf('.')] : name).Split("values"))
             .Trim('.', '-', '_', '/');
 
-    /// <summary>Files in a chart that are called values, and anywhere those of the environment that is asked about. Files of secrets are no variants, nor those in <c>ci</c> that test a chart.</summary>
-    /// <param name="charts">Folders of the charts.</param>
-    /// <param name="used">Files that something has taken already.</param>
-    /// <param name="reading">The scan, which is told of values that fit several charts.</param>
+    /// <summary>
+    /// Finds the files in a chart that are named as values files, and the files anywhere that are named after the analyzed
+    /// environment. Secrets files and the test values in a chart's <c>ci</c> folder are excluded.
+    /// </summary>
+    /// <param name="charts">The folders of the charts.</param>
+    /// <param name="used">The paths that a deployment already uses.</param>
+    /// <param name="reading">The current scan, which receives a gap for each file that matches several charts.</param>
     public static IEnumerable<(string Chart, string Path, string Variant)> Find(
         string[] charts,
         HashSet<string> used,
@@ -83,13 +86,15 @@ internal static partial class ValuesFiles
         }
     }
 
-    /// <summary>The chart that a file of values lies in, else those that it fits.</summary>
+    /// <summary>Returns the chart that contains a values file or, if there is none, the charts that match its keys.</summary>
     public static string[] ChartsFor(string path, string[] charts, FileSet files) =>
         RootedPath.FoldersAround(path).LastOrDefault(charts.Contains) is { Length: > 0 } around
             ? [around]
             : Fitting(path, charts, chart => KeysOfChart(chart, files), files);
 
-    /// <summary>Most JSON that is named after an environment holds the settings of a program.</summary>
+    /// <summary>
+    /// Returns whether a file can be a values file. Most JSON files named after an environment are app settings.
+    /// </summary>
     private static bool MayHoldValues(string path) =>
         FileNames.IsYaml(path)
         || (
@@ -98,7 +103,10 @@ internal static partial class ValuesFiles
             && !path.EndsWith(".schema.json", StringComparison.Ordinal)
         );
 
-    /// <summary>The charts that know half of the keys of a file at least; of several, those that its path names, and then the nearest.</summary>
+    /// <summary>
+    /// Returns the charts that use at least half of a file's keys. Charts that are named in the path are preferred, and then the
+    /// nearest ones.
+    /// </summary>
     private static string[] Fitting(string path, string[] charts, Func<string, HashSet<string>> keysOf, FileSet files)
     {
         var keys = KeysIn(path, files);
@@ -131,7 +139,7 @@ internal static partial class ValuesFiles
         ];
     }
 
-    /// <summary>Those that have a default, those that a template asks for, and the names of its sub-charts.</summary>
+    /// <summary>Returns the keys that have a default, the keys that templates use, and the names of the subcharts.</summary>
     private static HashSet<string> KeysOfChart(string chart, FileSet files) =>
         [
             .. KeysIn(RootedPath.Join(chart, "values.yaml"), files),

@@ -3,10 +3,10 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Kubernetes.Deployments;
 
-/// <summary>What is deployed together.</summary>
-/// <param name="Name">Its folder, or the name of its variant; empty for the only one.</param>
-/// <param name="Files">Plain manifests.</param>
-/// <param name="Rendered">Charts and overlays.</param>
+/// <summary>Represents the manifests that are deployed together to one cluster.</summary>
+/// <param name="Name">The folder or the variant name; empty if this is the only cluster.</param>
+/// <param name="Files">The plain manifests.</param>
+/// <param name="Rendered">The rendered charts and overlays.</param>
 internal sealed record ClusterContent(string Name, IReadOnlyList<ManifestFile> Files, IReadOnlyList<RenderedDeployment> Rendered)
 {
     public string Id { get; init; } = IdOf(Name);
@@ -23,8 +23,9 @@ internal sealed record ClusterContent(string Name, IReadOnlyList<ManifestFile> F
 }
 
 /// <summary>
-/// Of the forms in which the same workloads are deployed, chooses that of the environment which is asked about, else the default, else the nearest to production.
-/// All that is chosen runs in one cluster; where several forms are as likely to be meant, such as the regions of production, each further one is judged in a cluster of its own.
+/// Selects among alternative deployments of the same workloads. It prefers the analyzed environment, then the default variant,
+/// then the environment nearest to production. The selected deployments form one cluster. Each equally likely alternative, such
+/// as another production region, is analyzed as a separate cluster.
 /// </summary>
 internal sealed class Variants
 {
@@ -85,14 +86,16 @@ internal sealed class Variants
         }
     }
 
-    /// <summary>The plain manifests that are deployed with <see cref="Judged"/>.</summary>
+    /// <summary>Gets the plain manifests that are deployed with <see cref="Judged"/>.</summary>
     public List<ManifestFile> Files { get; }
 
     public List<RenderedDeployment> Judged { get; } = [];
 
     public List<ClusterContent> Others { get; } = [];
 
-    /// <summary>Of a chart that serves several services, the files of values that each run a program of their own.</summary>
+    /// <summary>
+    /// For a chart that several services share, returns the variants that each run their own application image.
+    /// </summary>
     private static IEnumerable<RenderedDeployment> ServicesOf(IEnumerable<RenderedDeployment> ofChart) =>
         ofChart
             .Where(d => d.Variant is not null && d.Workloads.RunsMoreThan(ofChart.Where(o => o != d).Select(o => o.Workloads)))
@@ -101,7 +104,7 @@ internal sealed class Variants
             ? several
             : [];
 
-    /// <summary>Each goes into the first cluster that holds no other form of it.</summary>
+    /// <summary>Adds each deployment to the first cluster that contains no alternative of it.</summary>
     private static List<List<RenderedDeployment>> Clusters(IEnumerable<RenderedDeployment> deployments)
     {
         var clusters = new List<List<RenderedDeployment>>();
@@ -122,32 +125,50 @@ internal sealed class Variants
         return clusters;
     }
 
-    /// <summary>True where no less speaks for it than for the judged form of the same, from which it differs.</summary>
-    private bool IsAsLikely(RenderedDeployment own) =>
-        Judged.FindAll(own.Excludes) is [_, ..] rivals
-        && DistanceOf(own) is <= Default and var distance
-        && rivals.TrueForAll(r =>
-            (
-                r.Choice == own.Choice
-                    ? IsBuiltOn(own, r)
-                        || (
-                            DistanceOf(r) == distance
-                            && (distance < Default || own.Choice == Choice.Controller || own.At == r.At || AreSiblings(own, r))
-                        )
-                    : own.Choice == Choice.Controller && r.Choice != Choice.User
-            ) && !own.HasObjectsOf(r)
-        );
+    /// <summary>Returns whether a deployment differs from its selected alternatives and is as likely to be deployed.</summary>
+    private bool IsAsLikely(RenderedDeployment own)
+    {
+        var alternatives = Judged.FindAll(own.Excludes);
+        if (alternatives.Count == 0)
+        {
+            return false;
+        }
 
-    /// <summary>True where a command leaves open which values it takes, and these change nothing but an Ingress: the same runs behind it.</summary>
+        var distance = DistanceOf(own);
+        return distance <= Default
+            && alternatives.TrueForAll(selected => HasEqualEvidence(selected) && !own.HasObjectsOf(selected));
+
+        bool HasEqualEvidence(RenderedDeployment selected)
+        {
+            if (selected.Choice != own.Choice)
+            {
+                return own.Choice == Choice.Controller && selected.Choice != Choice.User;
+            }
+
+            if (IsBuiltOn(own, selected))
+            {
+                return true;
+            }
+
+            return DistanceOf(selected) == distance
+                && (distance < Default || own.Choice == Choice.Controller || own.At == selected.At || AreSiblings(own, selected));
+        }
+    }
+
+    /// <summary>Returns whether a tool's unnamed variant differs from the selected deployments only in an Ingress.</summary>
     private bool IsOtherDoor(RenderedDeployment own) =>
         own is { Choice: Choice.Tool, Variant: null }
         && Judged.FindAll(own.Excludes).TrueForAll(r => own.HasObjectsOf(r, exceptIn: "Ingress"));
 
-    /// <summary>An overlay that takes in that of production, and names no other environment, is a part of production.</summary>
+    /// <summary>
+    /// Returns whether one overlay includes another. Unless it names another environment, it belongs to the same one.
+    /// </summary>
     private static bool IsBuiltOn(RenderedDeployment upper, RenderedDeployment lower) =>
         lower.Choice == Choice.Convention && lower.Format == "Kustomize" && upper.Rendering.Read.Contains(lower.At.Path);
 
-    /// <summary>Overlays of one base that lie side by side, such as <c>overlays/eu</c> and <c>overlays/us</c>.</summary>
+    /// <summary>
+    /// Returns whether two overlays are siblings with one base, such as <c>overlays/eu</c> and <c>overlays/us</c>.
+    /// </summary>
     private static bool AreSiblings(RenderedDeployment one, RenderedDeployment other) =>
         (one.Format, other.Format) is ("Kustomize", "Kustomize")
         && RootedPath.Folder(one.Folder) == RootedPath.Folder(other.Folder)
@@ -163,16 +184,31 @@ internal sealed class Variants
     private static IEnumerable<string> StepsOf(string hint) =>
         Enumerable.Reverse(hint.Split('/')).Select(ValuesFiles.VariantIn).Where(name => name.Length > 0);
 
-    private int DistanceOf(RenderedDeployment deployment) =>
-        deployment.Choice == Choice.User ? -1
-        : deployment.Variant is not { } variant ? Default
-        : EnvironmentNames.NameIn(variant, _asked) is not { } environment
-            ? _services.Contains(deployment) ? OwnService
-                : NoEnvironment
-        : EnvironmentNames.AreSame(environment, _asked) ? 0
-        : Default + 1 + EnvironmentNames.RankOf(environment);
+    /// <summary>Ranks a deployment by how far it is from the analyzed environment. Lower values are preferred.</summary>
+    private int DistanceOf(RenderedDeployment deployment)
+    {
+        if (deployment.Choice == Choice.User)
+        {
+            return -1;
+        }
 
-    /// <summary>Plain manifests of the same workloads are judged where nothing speaks for the rendered ones: those are of another environment, fewer, or broken.</summary>
+        if (deployment.Variant is not { } variant)
+        {
+            return Default;
+        }
+
+        if (EnvironmentNames.NameIn(variant, _asked) is not { } environment)
+        {
+            return _services.Contains(deployment) ? OwnService : NoEnvironment;
+        }
+
+        return EnvironmentNames.AreSame(environment, _asked) ? 0 : Default + 1 + EnvironmentNames.RankOf(environment);
+    }
+
+    /// <summary>
+    /// Chooses between a folder of plain manifests and the rendered deployments of the same workloads. The plain manifests win if
+    /// the rendered ones belong to another environment, have fewer workloads or failed to render.
+    /// </summary>
     private void ChooseAgainst(IGrouping<string, ManifestFile> folder, List<RenderedDeployment> rendered)
     {
         var workloads = new WorkloadSet(folder.SelectMany(f => f.Yaml.Documents), _operators);
@@ -190,7 +226,8 @@ internal sealed class Variants
             return;
         }
 
-        // A program that only the plain manifests run is judged in any case: with the rendered ones, where files of its own hold it.
+        // An application that only the plain manifests run is always analyzed. If it has its own files, they are analyzed
+        // together with the rendered deployments.
         var known = rendered.ConvertAll(d => d.Workloads);
         var own = folder
             .Where(f =>
@@ -207,7 +244,9 @@ internal sealed class Variants
         );
     }
 
-    /// <summary>A named variant runs with all that has no variants, or is of the same environment.</summary>
+    /// <summary>
+    /// Creates a variant's cluster, adding the selected deployments that have no variant or the same environment.
+    /// </summary>
     private ClusterContent Named(string system, string name, List<RenderedDeployment> own)
     {
         var files = Files.FindAll(f =>
@@ -220,7 +259,11 @@ internal sealed class Variants
         };
     }
 
-    /// <summary>What shares only a few names with the judged is a system of its own; and so it is where nothing speaks for either of two that share no file.</summary>
+    /// <summary>Creates the cluster of a deployment that has no variant name of its own.</summary>
+    /// <remarks>
+    /// It is a separate system if it shares no files with its selected alternatives, and either shares only a few workload names
+    /// with them or is equally likely to be deployed.
+    /// </remarks>
     private ClusterContent Unnamed(RenderedDeployment own)
     {
         var rivals = Judged.FindAll(own.Excludes);

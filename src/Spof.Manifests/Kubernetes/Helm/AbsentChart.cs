@@ -2,15 +2,18 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Helm;
 
-/// <summary>What a chart that is not in the tree would bring, as far as its name tells: a store of which nobody knows how many instances run.</summary>
+/// <summary>
+/// Creates stub objects for a chart that is not among the scanned files, based on its name. A data store gets an unknown number
+/// of instances.
+/// </summary>
 internal static class AbsentChart
 {
-    /// <summary>What the usual charts of stores put behind the names of their Services.</summary>
+    /// <summary>The suffixes that common data store charts append to their Service names.</summary>
     private static readonly string[] Endings = ["", "-master", "-primary", "-headless", "-hl", "-replicas", "-read", "-pgpool"];
 
-    /// <summary>None for a chart that is not that of Dapr, nor named after a store.</summary>
-    /// <param name="chart">Its name, where that is written.</param>
-    /// <param name="alias">Its name in the release.</param>
+    /// <summary>Returns the stub objects, or none if the chart is neither Dapr nor named after a data store.</summary>
+    /// <param name="chart">The chart name and its source position.</param>
+    /// <param name="alias">The name of the chart within the release.</param>
     /// <param name="release">The release, with the values of this chart.</param>
     public static IEnumerable<Value> StandIn(Value chart, string alias, HelmRelease release)
     {
@@ -21,28 +24,18 @@ internal static class AbsentChart
         if (product == "dapr")
         {
             return DaprControlPlane(release.Values)
-                .Select(part =>
-                    Object(
+                .Select(service =>
+                {
+                    var container = Value.MapOf(("name", service.Name), ("image", "dapr/" + service.Name));
+                    var template = Value.MapOf(("spec", Value.MapOf(("containers", Value.ListOf([container])))));
+                    return Object(
                         "apps/v1",
                         "Deployment",
-                        "dapr-" + part.Name,
-                        ("replicas", part.Replicas),
-                        (
-                            "template",
-                            Value.MapOf(
-                                (
-                                    "spec",
-                                    Value.MapOf(
-                                        (
-                                            "containers",
-                                            Value.ListOf([Value.MapOf(("name", part.Name), ("image", "dapr/" + part.Name))])
-                                        )
-                                    )
-                                )
-                            )
-                        )
-                    )
-                );
+                        "dapr-" + service.Name,
+                        ("replicas", service.Replicas),
+                        ("template", template)
+                    );
+                });
         }
 
         if (product is null || ProductImages.ProductFromImage(product)?.Kind.IsStore() != true)
@@ -80,13 +73,14 @@ internal static class AbsentChart
             };
     }
 
-    /// <summary>By the chart of Dapr 1.18.</summary>
+    /// <summary>Returns the control plane services and their replica counts, as defined by the Dapr 1.18 chart.</summary>
     private static (string Name, Value Replicas)[] DaprControlPlane(Value values)
     {
         var isRedundant = values.Find("global.ha.enabled").Text == "true";
+        var placementReplicas = isRedundant || values.Find("dapr_placement.ha").Text == "true" ? 3 : 1;
         return
         [
-            ("placement", isRedundant || values.Find("dapr_placement.ha").Text == "true" ? 3 : 1),
+            ("placement", placementReplicas),
             ("scheduler", 3),
             .. new[] { "sentry", "operator" }.Select(name =>
                 (name, isRedundant ? values.Find("global.ha.replicaCount").Or(3) : values.Find($"dapr_{name}.replicaCount").Or(1))

@@ -5,13 +5,18 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Helm;
 
-/// <summary>What a template sees beside its values.</summary>
+/// <summary>
+/// Creates Helm's built-in template objects: <c>.Capabilities</c>, <c>.Release</c>, <c>.Chart</c> and <c>.Files</c>.
+/// </summary>
 internal static class BuiltInObjects
 {
-    /// <summary>That of <c>helm template</c> 4.2.0.</summary>
+    /// <summary>The Kubernetes version that <c>helm template</c> 4.2.0 reports.</summary>
     private const string KubernetesVersion = "v1.36.0";
 
-    /// <summary>What a current cluster serves without extensions. Unlike <c>helm template</c> it knows their kinds too, and no version that was removed.</summary>
+    /// <summary>
+    /// The APIs that a current cluster serves without extensions. Unlike in <c>helm template</c>, queries for their kinds also
+    /// succeed, and removed versions are absent.
+    /// </summary>
     private static readonly string[] ApiVersions =
     [
         "v1",
@@ -25,7 +30,7 @@ internal static class BuiltInObjects
             .Select(group => group + ".k8s.io/v1"),
     ];
 
-    /// <summary>Endings of groups whose objects watch, sign or resize, or that are of another platform.</summary>
+    /// <summary>Suffixes of API groups that only monitor, issue certificates or resize, or belong to another platform.</summary>
     private static readonly string[] GroupsWithoutBearing =
     [
         "monitoring.coreos.com",
@@ -36,33 +41,35 @@ internal static class BuiltInObjects
     ];
 
     /// <param name="operators">The operators whose API groups the cluster is assumed to serve.</param>
-    /// <param name="tell">Takes what is assumed of an extension that a template asks for.</param>
+    /// <param name="tell">A callback that receives the assumption made about each extension API that a template checks.</param>
     public static Value Capabilities(OperatorCatalog operators, Action<string, GapKind> tell) =>
         Value.MapOf(
-            (
-                "KubeVersion",
-                new ValueMap
-                {
-                    ["Version"] = KubernetesVersion,
-                    ["GitVersion"] = KubernetesVersion,
-                    ["Major"] = "1",
-                    ["Minor"] = KubernetesVersion.Split('.')[1],
-                    Methods = (name, _) => name == "String" ? KubernetesVersion : default(Value),
-                }
-            ),
+            ("KubeVersion", CreateKubeVersion()),
             ("HelmVersion", Value.MapOf(("Version", "v4.2.0"))),
-            (
-                "APIVersions",
-                new ValueMap
-                {
-                    ["v1"] = "v1",
-                    Methods = (name, arguments) =>
-                        (name, arguments) is ("Has", [{ Text: { } asked }]) ? Serves(asked, operators, tell) : default(Value),
-                }
-            )
+            ("APIVersions", CreateApiVersions(operators, tell))
         );
 
-    /// <summary>An operator whose objects are read is taken to be there: a chart has them to be used.</summary>
+    private static ValueMap CreateKubeVersion() =>
+        new()
+        {
+            ["Version"] = KubernetesVersion,
+            ["GitVersion"] = KubernetesVersion,
+            ["Major"] = "1",
+            ["Minor"] = KubernetesVersion.Split('.')[1],
+            Methods = (name, _) => name == "String" ? KubernetesVersion : default(Value),
+        };
+
+    private static ValueMap CreateApiVersions(OperatorCatalog operators, Action<string, GapKind> reportAssumption) =>
+        new()
+        {
+            ["v1"] = "v1",
+            Methods = (name, arguments) =>
+                (name, arguments) is ("Has", [{ Text: { } api }]) ? Serves(api, operators, reportAssumption) : default(Value),
+        };
+
+    /// <summary>
+    /// Returns whether the cluster is assumed to serve an API. Supported operators are assumed to be installed.
+    /// </summary>
     private static bool Serves(string api, OperatorCatalog operators, Action<string, GapKind> tell)
     {
         var group = api.Split('/')[0];
@@ -73,12 +80,10 @@ internal static class BuiltInObjects
 
         var hasBearing = !GroupsWithoutBearing.Any(ending => group.EndsWith(ending, StringComparison.Ordinal));
         var isThere = hasBearing && KindCatalog.ReadsGroup(group, operators);
-        tell(
-            isThere
-                ? $"the cluster is assumed to serve the API '{group}', which this template checks for"
-                : "objects that require the API checked here are not rendered",
-            hasBearing ? GapKind.Unread : GapKind.Note
-        );
+        var assumption = isThere
+            ? $"the cluster is assumed to serve the API '{group}', which this template checks for"
+            : "objects that require the API checked here are not rendered";
+        tell(assumption, hasBearing ? GapKind.Unread : GapKind.Note);
         return isThere;
     }
 
@@ -109,7 +114,9 @@ internal static class BuiltInObjects
         );
     }
 
-    /// <summary>The files of a chart that are no part of its definition. Each is read when it is asked for.</summary>
+    /// <summary>
+    /// Creates <c>.Files</c> from the files that are not part of the chart definition. Files are read on demand.
+    /// </summary>
     public static Value Files(Chart chart, Budget budget) =>
         Files(
             chart,

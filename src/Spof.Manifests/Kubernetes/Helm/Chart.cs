@@ -6,7 +6,8 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Helm;
 
-/// <summary>The files of a chart, from a folder or an archive. A file of an archive has the path of the archive as its folder.</summary>
+/// <summary>Provides the files of a Helm chart from a folder or an archive.</summary>
+/// <remarks>For an archive, the path of the archive is used as the folder of its files.</remarks>
 internal sealed class Chart
 {
     public const string FileName = "Chart.yaml";
@@ -44,7 +45,7 @@ internal sealed class Chart
 
     public string Folder { get; }
 
-    /// <summary>Paths of its files, relative to it.</summary>
+    /// <summary>Gets the paths of the chart's files, relative to its folder.</summary>
     public string[] Names { get; }
 
     public Value Metadata { get; }
@@ -59,22 +60,24 @@ internal sealed class Chart
     public static bool IsAt(string? folder, FileSet files) =>
         folder is not null && files.Contains(RootedPath.Join(folder, FileName));
 
-    /// <summary>The folders of the charts that are no part of another one.</summary>
+    /// <summary>Returns the folders of all charts that are not subcharts.</summary>
     public static string[] AllIn(FileSet files) =>
         [.. files.Paths.Where(p => RootedPath.FileName(p) == FileName && !IsPart(p, files)).Select(RootedPath.Folder)];
 
-    /// <summary>Further down in a tree <c>test</c> is taken for an environment, but not at the top of a chart.</summary>
+    /// <summary>
+    /// Returns whether a file is in a chart's top-level <c>test</c> folder. Elsewhere, that name is an environment.
+    /// </summary>
     public static bool IsTest(string path, FileSet files) =>
         SideFolders.PurposeOf(path) == Purpose.Product
         && RootedPath
             .FoldersAround(path)
             .Any(folder => RootedPath.FileName(folder) == "test" && IsAt(RootedPath.Folder(folder), files));
 
-    /// <summary>Those of some files that lie in this chart or in none.</summary>
+    /// <summary>Returns the paths that are inside the specified chart or outside all charts.</summary>
     public static IEnumerable<string> FilesFor(string chart, IEnumerable<string> paths, FileSet files) =>
         paths.Where(path => (RootedPath.FoldersAround(path).LastOrDefault(folder => IsAt(folder, files)) ?? chart) == chart);
 
-    /// <summary>True for a file among the templates, definitions or sub-charts of a chart, which means nothing by itself.</summary>
+    /// <summary>Returns whether a file is a chart's template, CRD or subchart, and so is not a standalone manifest.</summary>
     public static bool IsPart(string path, FileSet files) =>
         RootedPath
             .FoldersAround(path)
@@ -82,21 +85,31 @@ internal sealed class Chart
                 RootedPath.FileName(folder) is "templates" or "charts" or "crds" && IsAt(RootedPath.Folder(folder), files)
             );
 
-    /// <summary>Null where it has no such file.</summary>
+    /// <summary>Opens a file by its chart-relative path. Returns null if the file does not exist.</summary>
     public ManifestFile? Open(string name)
     {
         var path = RootedPath.Join(Folder, name);
-        return _packed is null ? _rendering.Open(_rendering.Files.Real(path))
-            : _packed.TryGetValue(path, out var bytes) && new StreamReader(new MemoryStream(bytes)).ReadToEnd() is var text
-                ? new(path, text, () => text, _rendering.Budget)
-            : null;
+        if (_packed is null)
+        {
+            return _rendering.Open(_rendering.Files.Real(path));
+        }
+
+        if (!_packed.TryGetValue(path, out var bytes))
+        {
+            return null;
+        }
+
+        var text = new StreamReader(new MemoryStream(bytes)).ReadToEnd();
+        return new(path, text, () => text, _rendering.Budget);
     }
 
-    /// <summary>A new copy of the map in one of its files; an empty one where there is none.</summary>
+    /// <summary>Returns a new copy of the map in a YAML file, or an empty map if the file does not exist.</summary>
     public Value Read(string name, bool isHelm = true) =>
         HelmValues.Overlay(Open(name) is { } file ? _rendering.Documents(file, isHelm) : []);
 
-    /// <summary>The charts in its folder <c>charts</c>, and those of the tree that a dependency names by its path.</summary>
+    /// <summary>
+    /// Returns the charts in the <c>charts</c> folder and the scanned charts that dependencies reference by path.
+    /// </summary>
     public List<Chart> SubCharts()
     {
         var charts = new List<Chart>();
@@ -132,7 +145,7 @@ internal sealed class Chart
         ];
     }
 
-    /// <summary>A pattern with a slash starts at the chart; another one means a file or folder anywhere.</summary>
+    /// <summary>Matches a <c>.helmignore</c> pattern: from the chart root if it has a slash, otherwise at any depth.</summary>
     private static bool Matches(string pattern, string name) =>
         (
             pattern.Contains('/')
@@ -142,7 +155,7 @@ internal sealed class Chart
             System.IO.Enumeration.FileSystemName.MatchesSimpleExpression(pattern.TrimStart('/'), part, ignoreCase: false)
         );
 
-    /// <summary>Into memory: nothing is written, so that no name in it leads anywhere.</summary>
+    /// <summary>Unpacks an archive in memory. Nothing is written to disk, so entry names cannot cause path traversal.</summary>
     private Dictionary<string, byte[]> Unpack(string path)
     {
         try

@@ -3,27 +3,27 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Helm;
 
-/// <summary>A chart in its place in a release.</summary>
-/// <param name="Chart">The chart; null for a dependency that is not in the tree.</param>
-/// <param name="Dependency">The entry that names it in its parent.</param>
-/// <param name="Values">What it sees as <c>.Values</c>.</param>
-/// <param name="Children">Its sub-charts that are switched on.</param>
+/// <summary>Represents a chart or subchart within a release.</summary>
+/// <param name="Chart">The chart, or null for a dependency that is not among the scanned files.</param>
+/// <param name="Dependency">The entry for this chart in its parent's dependencies.</param>
+/// <param name="Values">The <c>.Values</c> object of its templates.</param>
+/// <param name="Children">The enabled subcharts.</param>
 internal sealed record ChartScope(Chart? Chart, Value Dependency, Value Values, List<ChartScope> Children)
 {
     public string Name => Dependency["alias"].Text ?? Dependency["name"].Text ?? "";
 }
 
-/// <summary>Works out which sub-charts of a release run, and the values of each.</summary>
+/// <summary>Determines which subcharts of a release are enabled, and the values of each.</summary>
 internal sealed class ChartScopes(Budget budget)
 {
     private const int MaxDepth = 16;
     private const string VersionsDiffer =
         "whether null removes a subchart's default here depends on the Helm version (3.16, 3.17 and 4.2 differ)";
 
-    /// <summary>Nulls for a sub-chart that its parent states (true) or that stand over a value of its parent (false).</summary>
+    /// <summary>Null values for a subchart that its parent specifies (true) or that override a parent's value (false).</summary>
     private readonly Dictionary<Value, bool> _disputed = new(ReferenceEqualityComparer.Instance);
 
-    /// <exception cref="EvaluationException">A limit is passed.</exception>
+    /// <exception cref="EvaluationException">The depth limit or the work budget is exceeded.</exception>
     public ChartScope Resolve(Chart chart, Value given) =>
         Resolve(chart, Value.MapOf(("name", chart.Name)), given.Copy(), Value.Null, 0);
 
@@ -61,7 +61,9 @@ internal sealed class ChartScopes(Budget budget)
         return scope;
     }
 
-    /// <summary>The first condition that is a boolean decides; else any tag that is on, or that none is off.</summary>
+    /// <summary>
+    /// Uses the first boolean condition. Otherwise, a dependency is enabled if any tag is true or no tag is false.
+    /// </summary>
     private static bool IsEnabled(Value dependency, Value values, Value tags) =>
         (dependency["condition"].Text ?? "")
             .Split(',')
@@ -89,7 +91,7 @@ internal sealed class ChartScopes(Budget budget)
         }
     }
 
-    /// <summary>Gives a key its default. Null removes it; where the versions of Helm differ in that, the newest stands in.</summary>
+    /// <summary>Applies a key's default; null removes the key. Where Helm versions differ, the newest behavior is used.</summary>
     private void Fill(Value values, string key, Value fallback, bool isForSubChart)
     {
         if (!values.Entries.TryGetValue(key, out var given))
@@ -118,7 +120,8 @@ internal sealed class ChartScopes(Budget budget)
         }
         else if (!fallback.IsNull && _disputed.TryGetValue(given, out var isOfParent))
         {
-            values.Entries[key] = (isOfParent ? fallback : given) with
+            var newestResult = isOfParent ? fallback : given;
+            values.Entries[key] = newestResult with
             {
                 At = given.At,
                 Unknown = new(VersionsDiffer, fallback.Data is double ? (int)fallback.AsInteger() : null),

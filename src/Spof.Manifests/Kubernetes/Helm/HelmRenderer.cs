@@ -5,13 +5,13 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Helm;
 
-/// <summary>A chart as somebody installs it.</summary>
-/// <param name="Name">Name of the release.</param>
-/// <param name="Namespace">Null where nobody says it.</param>
-/// <param name="Values">What stands over the chart's own values.</param>
+/// <summary>Represents one installation of a Helm chart.</summary>
+/// <param name="Name">The name of the release.</param>
+/// <param name="Namespace">The namespace, or null if it is not specified.</param>
+/// <param name="Values">The values that override the chart's defaults.</param>
 internal sealed record HelmRelease(string Name, string? Namespace, Value Values);
 
-/// <summary>Makes the objects of a release, as <c>helm install</c> would.</summary>
+/// <summary>Renders the objects of a release, as <c>helm install</c> would.</summary>
 internal sealed partial class HelmRenderer(HelmRelease release, Rendering rendering)
 {
     private readonly TemplateEngine _engine = new(rendering.Budget);
@@ -19,7 +19,7 @@ internal sealed partial class HelmRenderer(HelmRelease release, Rendering render
     private readonly List<Value> _objects = [];
     private readonly HashSet<Gap> _assumed = [];
 
-    /// <summary>A template that fails is a gap, and the others go on.</summary>
+    /// <summary>Renders the chart in a folder. A template that fails is recorded as a gap and skipped.</summary>
     public List<Value> Render(string folder)
     {
         rendering.Try(new(RootedPath.Join(folder, Chart.FileName), 1), () =>
@@ -31,7 +31,8 @@ internal sealed partial class HelmRenderer(HelmRelease release, Rendering render
             Collect(root, root.Name);
         });
 
-        // Helm's order: the deepest first, so that a definition of a parent wins; and templates change values that later ones see.
+        // Use Helm's order, deepest first, so that a parent's definitions win. The order also matters because a template can
+        // change values that later templates read.
         var parsed = new List<Template>();
         foreach (
             var template in _templates
@@ -66,7 +67,7 @@ internal sealed partial class HelmRenderer(HelmRelease release, Rendering render
 
     private static bool IsPartial(string name) => RootedPath.FileName(name).StartsWith('_');
 
-    /// <summary>Gathers the templates of a chart and of those below it, and returns what they see as the dot.</summary>
+    /// <summary>Collects the templates of a chart and its subcharts, and returns the chart's root template context.</summary>
     private Value Collect(ChartScope scope, string path)
     {
         if (scope.Chart is not { } chart)
@@ -111,7 +112,7 @@ internal sealed partial class HelmRenderer(HelmRelease release, Rendering render
     [GeneratedRegex("""\bkind["']?:[ \t]*["']?Secret\b""")]
     private static partial Regex SecretKind();
 
-    /// <summary>Helm cuts the text wherever a line begins with three dashes, also where more follows them.</summary>
+    /// <summary>Renders a template. Like Helm, it splits documents at every line that starts with three dashes.</summary>
     private void Render(Template template)
     {
         template.Dot.Entries["Template"] = Value.MapOf(("Name", template.Name), ("BasePath", template.Folder));

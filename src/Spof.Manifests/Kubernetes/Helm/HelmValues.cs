@@ -4,15 +4,17 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Helm;
 
-/// <summary>The values that a release is given: files, one over the other, and <c>--set</c>.</summary>
+/// <summary>Merges the values of a Helm release from values files and <c>--set</c> options.</summary>
 internal static partial class HelmValues
 {
     private const int MaxIndex = 65536;
 
-    /// <summary>The forms of <c>--set</c>, in the order in which Helm applies them, whatever that of the command.</summary>
+    /// <summary>
+    /// Gets the <c>--set</c> options in the order that Helm applies them, regardless of the command-line order.
+    /// </summary>
     public static string[] Options { get; } = ["--set-json", "--set", "--set-string", "--set-file", "--set-literal"];
 
-    /// <summary>A new map in which later layers win. Maps are merged; lists are replaced.</summary>
+    /// <summary>Returns a new map in which later layers override earlier ones. Maps are merged; lists are replaced.</summary>
     public static Value Overlay(params IEnumerable<Value> layers)
     {
         Value sum = new ValueMap();
@@ -24,8 +26,8 @@ internal static partial class HelmValues
         return sum;
     }
 
-    /// <summary>The values with the argument of one of <see cref="Options"/> applied; they may be changed in place.</summary>
-    /// <exception cref="EvaluationException">The argument has not the form of its option.</exception>
+    /// <summary>Applies the argument of one of the <see cref="Options"/> and returns the result. May modify the input.</summary>
+    /// <exception cref="EvaluationException">The argument is not valid for the option.</exception>
     public static Value Assign(Value values, string option, string word, Func<string, Value> contentOf)
     {
         switch (option, word.Split('=', 2))
@@ -73,7 +75,7 @@ internal static partial class HelmValues
     public static void Set(Value values, string path, Value value, bool asText = false) =>
         Put(values, path, value.Text is { } text ? new(Typed(text, asText), value.At) { Unknown = value.Unknown } : value);
 
-    /// <summary>An index that the list does not have yet fills it up with nulls.</summary>
+    /// <summary>Stores a value at a path. An index beyond the end of a list pads the list with nulls.</summary>
     private static void Put(Value values, string path, Value value)
     {
         var steps = Step().Matches(path);
@@ -104,14 +106,33 @@ internal static partial class HelmValues
             ? items.Split(',').Select(item => new Value(Scalar(item, asText))).ToList()
             : Scalar(text, asText);
 
-    private static object? Scalar(string text, bool asText) =>
-        asText ? Unescape(text)
-        : text == "null" ? null
-        : bool.TryParse(text, out var flag) ? flag
-        : text is not ['0', _, ..]
-        && long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? number
-        : Unescape(text);
+    private static object? Scalar(string text, bool asText)
+    {
+        if (asText)
+        {
+            return Unescape(text);
+        }
+
+        if (text == "null")
+        {
+            return null;
+        }
+
+        if (bool.TryParse(text, out var flag))
+        {
+            return flag;
+        }
+
+        if (
+            text is not ['0', _, ..]
+            && long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+        )
+        {
+            return number;
+        }
+
+        return Unescape(text);
+    }
 
     private static string Unescape(string text) => Escape().Replace(text, "$1");
 

@@ -3,7 +3,7 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Kustomize;
 
-/// <summary>A place in an object that holds a value.</summary>
+/// <summary>Represents a writable location in an object: its current value and a setter.</summary>
 internal sealed record Field(Value Value, Action<Value> Set)
 {
     public static Field InMap(Value map, string key) => new(map[key], value => map.Entries[key] = value);
@@ -11,10 +11,10 @@ internal sealed record Field(Value Value, Action<Value> Set)
     public void SetText(string text) => Set(Value with { Data = text });
 }
 
-/// <summary>The ways in which a kustomization names places in objects.</summary>
+/// <summary>Finds fields in Kubernetes objects by the path syntaxes that Kustomize uses.</summary>
 internal static partial class Fields
 {
-    /// <summary>A field spec: keys with slashes between them, which lead through every list on the way.</summary>
+    /// <summary>Finds fields by a field spec: slash-separated keys that apply to every item of the lists on the path.</summary>
     public static List<Field> BySpec(Value node, string path, bool creates = false) =>
         Follow(
             node,
@@ -27,19 +27,28 @@ internal static partial class Fields
                 )
         );
 
-    /// <summary>A field path of a replacement or a variable: <c>spec.containers.[name=api].args.0</c>.</summary>
+    /// <summary>
+    /// Finds fields by the path of a replacement or variable, such as <c>spec.containers.[name=api].args.0</c>.
+    /// </summary>
     public static List<Field> ByPath(Value node, string path, bool creates = false) =>
         Follow(
             node,
             [.. Step().Matches(path).Select(m => m.Groups[1].Value.Replace(@"\.", ".", StringComparison.Ordinal))],
             (at, step) =>
-                step.Split('=', 2) is [var key, var wanted] ? Matching(at, key, wanted, creates)
-                : at.Value.Data is List<Value> ? ItemsOf(at.Value).Where((_, i) => step == "*" || step == $"{i}")
-                : Key(at, step, creates)
+            {
+                if (step.Split('=', 2) is [var key, var wanted])
+                {
+                    return Matching(at, key, wanted, creates);
+                }
+
+                return at.Value.Data is List<Value>
+                    ? ItemsOf(at.Value).Where((_, i) => step == "*" || step == $"{i}")
+                    : Key(at, step, creates);
+            }
         );
 
-    /// <summary>Every map of an object with the key that it, or its list, stands under.</summary>
-    /// <returns>The number of values that it passed.</returns>
+    /// <summary>Visits every map in an object, passing the key of the map or of the list that contains it.</summary>
+    /// <returns>The number of values that were traversed.</returns>
     public static int VisitMaps(Value node, Action<string, Value> visit, string key = "")
     {
         var count = 1;
@@ -72,7 +81,7 @@ internal static partial class Fields
     private static IEnumerable<Field> ItemsOf(Value list) =>
         list.Items.Select((item, i) => new Field(item, value => list.Items[i] = value));
 
-    /// <exception cref="EvaluationException">A field is to be created in an item that is null.</exception>
+    /// <exception cref="EvaluationException">A field must be created in a list item that is null.</exception>
     private static IEnumerable<Field> ListMaps(Value list, bool creates) =>
         creates && list.Items.Find(item => item.IsNull) is { } empty
             ? throw new EvaluationException("a list has an empty item where a map is expected", empty.At ?? list.At)

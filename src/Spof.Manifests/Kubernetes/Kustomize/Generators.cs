@@ -7,10 +7,11 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Kustomize;
 
-/// <summary>Makes the ConfigMaps, Secrets and releases that a kustomization asks for.</summary>
+/// <summary>Generates the ConfigMaps, Secrets and Helm releases that a kustomization declares.</summary>
 internal sealed class Generators(Value kustomization, string folder, List<Resource> resources, Rendering rendering)
 {
-    /// <summary>Ten characters of a SHA-256, of which those that could spell words are exchanged. The name has no part in it.</summary>
+    /// <summary>Computes Kustomize's name suffix: ten characters of a SHA-256 of the content, excluding the name.</summary>
+    /// <remarks>Characters that could spell words are replaced.</remarks>
     public static string HashOf(Value made)
     {
         var content = Value.MapOf(("kind", made.ObjectKind), ("name", ""), ("data", made["data"].Or("")));
@@ -115,7 +116,7 @@ internal sealed class Generators(Value kustomization, string folder, List<Resour
 
     private static Value Stated(params (string Key, Value Value)[] entries) => Value.MapOf(entries.Where(e => e.Value.IsTrue()));
 
-    /// <summary>Quotes around a value are taken off in a literal, and stay in a file of variables.</summary>
+    /// <summary>Reads a generator's key-value pairs. Quotes are removed from literals but kept in env files.</summary>
     private IEnumerable<(string Key, Value Value)> PairsOf(Value entry) =>
         [
             .. from path in entry["envs"].Items.Append(entry["env"]).Where(p => !p.IsNull)

@@ -6,12 +6,13 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Kustomize;
 
-/// <summary>What <c>kustomize build</c> 5 makes without a network and without plug-ins. A step that fails is a gap, and the others go on.</summary>
+/// <summary>Emulates <c>kustomize build</c> version 5 without network access or plug-ins.</summary>
+/// <remarks>A step that fails is recorded as a gap, and the remaining steps continue.</remarks>
 internal sealed partial class KustomizeBuild(Rendering rendering)
 {
     private static readonly string[] FileNames = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
-    /// <summary>Keys in whose values <c>vars</c> are put without being configured.</summary>
+    /// <summary>The keys in whose values <c>vars</c> are expanded by default.</summary>
     private static readonly string[] VariablePlaces =
     [
         "command",
@@ -26,7 +27,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         "server",
     ];
 
-    /// <summary>Kustomize refuses any other, in whatever case it is written.</summary>
+    /// <summary>The fields of a kustomization, compared case-insensitively. Kustomize rejects all others.</summary>
     private static readonly string[] KnownFields =
     [
         "apiVersion",
@@ -72,14 +73,14 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
 
     public static bool IsKustomization(string path) => FileNames.Contains(RootedPath.FileName(path));
 
-    /// <summary>Path of the kustomization of a folder; null where it has none.</summary>
+    /// <summary>Returns the path of a folder's kustomization file, or null if it has none.</summary>
     public static string? FileIn(string? folder, FileSet files) =>
         folder is null ? null : FileNames.Select(name => RootedPath.Join(folder, name)).FirstOrDefault(files.Contains);
 
-    /// <summary>The objects of a kustomization, which need not stand in a file.</summary>
-    /// <param name="kustomization">Its content, with a position.</param>
-    /// <param name="folder">The folder in which its paths start.</param>
-    /// <param name="given">Objects that it starts with.</param>
+    /// <summary>Builds the objects of a kustomization, which can come from a file or be created in memory.</summary>
+    /// <param name="kustomization">The kustomization. It must have a source position.</param>
+    /// <param name="folder">The folder that its paths are relative to.</param>
+    /// <param name="given">The initial objects, or null for none.</param>
     public List<Value> Build(Value kustomization, string folder, IEnumerable<Value>? given = null)
     {
         var resources = (given ?? []).Select(o => new Resource(o, rendering.Budget)).ToList();
@@ -104,7 +105,9 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
 
     private IEnumerable<Value> Configured(string transformer) => _configurations.SelectMany(c => c[transformer].Items);
 
-    /// <summary>The order of the steps is fixed, whatever the order in the file.</summary>
+    /// <summary>
+    /// Applies a kustomization to the resources. The steps run in a fixed order, regardless of the file's order.
+    /// </summary>
     private void Accumulate(Value kustomization, string folder, List<Resource> resources)
     {
         var generators = new Generators(kustomization, folder, resources, rendering);
@@ -168,7 +171,8 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         }
     }
 
-    /// <summary>One that is fetched from elsewhere is there to give custom resources the keys of the built-in ones.</summary>
+    /// <summary>Loads an OpenAPI schema and returns a function that gets the merge keys of an object.</summary>
+    /// <remarks>A remote schema is assumed to give custom resources the merge keys of the built-in kinds.</remarks>
     private Func<Value, MergeKeys> SchemaAt(Value path, string folder)
     {
         if (rendering.Open(RootedPath.Resolve(folder, path.Text ?? "")) is { } file && rendering.Documents(file) is [var schema])
@@ -185,7 +189,8 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         return _ => MergeKeys.Usual;
     }
 
-    /// <summary>Adds the objects of a file to those given, or lets the kustomization of a folder work on them. A resource that is absent would only add objects; a component or plug-in may change all.</summary>
+    /// <summary>Adds the objects of a file to the resources, or applies the kustomization of a folder to them.</summary>
+    /// <remarks>A missing resource only omits objects, but a missing component or plug-in could change all of them.</remarks>
     private List<Resource> Load(Value entry, string folder, List<Resource> resources, GapKind ifAbsent = GapKind.Unread)
     {
         var path = RootedPath.Resolve(folder, entry.Text ?? "") is { } written ? rendering.Files.Real(written) : null;
@@ -239,7 +244,7 @@ internal sealed partial class KustomizeBuild(Rendering rendering)
         return resources;
     }
 
-    /// <summary>The configuration of a built-in plug-in, as the fields that mean the same.</summary>
+    /// <summary>Converts the configuration of a built-in plug-in to the equivalent kustomization fields.</summary>
     private static Value AsKustomization(Value plugIn) =>
         plugIn.ObjectKind switch
         {

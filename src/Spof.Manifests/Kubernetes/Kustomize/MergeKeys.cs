@@ -2,20 +2,21 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Kustomize;
 
-/// <summary>Tells, for a place in an object, by which key a strategic merge patch joins the items of a list. A list without one is replaced.</summary>
+/// <summary>Provides the key by which a strategic merge patch matches list items at a location in an object.</summary>
+/// <remarks>A list without a merge key is replaced.</remarks>
 internal abstract record MergeKeys
 {
-    /// <summary>Those of the Kubernetes API, for any kind.</summary>
+    /// <summary>Gets the merge keys of the built-in Kubernetes API, applied to any kind.</summary>
     public static MergeKeys Usual { get; } = new ByField(null);
 
-    /// <summary>Kustomize knows none of a custom resource.</summary>
+    /// <summary>Returns the default merge keys of an object. Kustomize has none for custom resources.</summary>
     public static MergeKeys Of(Value item) =>
         !item.Group.Contains('.')
         || (item.Group.EndsWith(".k8s.io", StringComparison.Ordinal) && item.Group != "gateway.networking.k8s.io")
             ? Usual
             : new BySchema(Value.Null, Value.Null);
 
-    /// <summary>A schema of OpenAPI takes the place of all that Kustomize knows, also of the built-in kinds.</summary>
+    /// <summary>Returns the merge keys from an OpenAPI schema, which replaces the defaults even for built-in kinds.</summary>
     public static MergeKeys Of(Value item, Value schema) =>
         new BySchema(
             schema["definitions"],
@@ -30,7 +31,7 @@ internal abstract record MergeKeys
 
     public abstract MergeKeys Below(string field);
 
-    /// <summary>Those of each item of the list.</summary>
+    /// <summary>Returns the merge keys that apply inside the items of this list.</summary>
     public abstract MergeKeys OfItems();
 
     public abstract string? KeyOf(List<Value> items);

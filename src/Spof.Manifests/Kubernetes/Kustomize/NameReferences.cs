@@ -2,10 +2,12 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Kustomize;
 
-/// <summary>Lets what names an object follow its new name. A host in a value is no such reference.</summary>
+/// <summary>Updates references to objects that Kustomize renamed. Host names inside values are not updated.</summary>
 internal static class NameReferences
 {
-    /// <summary>By the key that a map stands under: its key that holds a name, and the kind that is meant; null where the map says the kind.</summary>
+    /// <summary>
+    /// The fields that hold an object name, indexed by the key of their parent map. A null kind means that the map specifies it.
+    /// </summary>
     private static readonly ILookup<string, (string Under, string Key, string? Kind)> BuiltIn = new (
         string Under,
         string Key,
@@ -32,8 +34,10 @@ internal static class NameReferences
         ("scaleTargetRef", "name", null),
     }.ToLookup(r => r.Under);
 
-    /// <param name="resources">The objects.</param>
-    /// <param name="configured">Entries of <c>nameReference</c>; without one, nothing in a custom resource follows.</param>
+    /// <param name="resources">The objects to update.</param>
+    /// <param name="configured">
+    /// The <c>nameReference</c> entries. Without one, references in custom resources are not updated.
+    /// </param>
     public static void Update(List<Resource> resources, IEnumerable<Value> configured)
     {
         var renamed = resources
@@ -78,7 +82,7 @@ internal static class NameReferences
         }
     }
 
-    /// <summary>The variables and settings that still name a Service as it was called before.</summary>
+    /// <summary>Returns a gap for each environment variable or setting that still uses a Service's old name.</summary>
     public static IEnumerable<Gap> DeadLinks(List<Resource> resources)
     {
         var services = resources.FindAll(r => r.Kind == "Service");
@@ -87,12 +91,7 @@ internal static class NameReferences
             .ExceptBy(services.Select(s => s.Node.Name), s => s.Old)
             .ToDictionary();
         return from resource in gone.Count == 0 ? [] : resources
-            from setting in resource.Kind == "ConfigMap"
-                ? resource.Node["data"].Entries.Select(e => (e.Key, e.Value))
-                : Fields
-                    .BySpec(resource.Node, "spec/template/spec/containers/env")
-                    .SelectMany(f => f.Value.Items)
-                    .Select(e => (Key: e["name"].Text ?? "", Value: e["value"]))
+            from setting in GetSettings(resource)
             from endpoint in SettingFactory.Create(setting.Key, setting.Value.Text ?? "", []).Endpoints
             where gone.ContainsKey(endpoint.Host) && setting.Value.At is not null
             select new Gap(
@@ -101,4 +100,12 @@ internal static class NameReferences
                 GapKind.Error
             );
     }
+
+    private static IEnumerable<(string Key, Value Value)> GetSettings(Resource resource) =>
+        resource.Kind == "ConfigMap"
+            ? resource.Node["data"].Entries.Select(e => (e.Key, e.Value))
+            : Fields
+                .BySpec(resource.Node, "spec/template/spec/containers/env")
+                .SelectMany(f => f.Value.Items)
+                .Select(e => (Key: e["name"].Text ?? "", Value: e["value"]));
 }

@@ -2,18 +2,19 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Kustomize;
 
-/// <summary>Strategic merge patches, and those of RFC 6902.</summary>
+/// <summary>Applies strategic merge patches and JSON patches (RFC 6902).</summary>
 internal static class Patches
 {
     private const string Directive = "$patch";
 
-    /// <exception cref="EvaluationException">A path leads nowhere, or a test fails.</exception>
+    /// <exception cref="EvaluationException">A path does not exist, or a <c>test</c> operation fails.</exception>
     public static void Apply(Value target, Value operation, Budget budget)
     {
         var (name, value) = (operation["op"].Text, budget.Copy(operation["value"]));
         if (name is "move" or "copy")
         {
-            value = budget.Copy(Change(target, operation["from"], name == "move" ? "remove" : "test", value));
+            var sourceOperation = name == "move" ? "remove" : "test";
+            value = budget.Copy(Change(target, operation["from"], sourceOperation, value));
         }
 
         var before = Change(target, operation["path"], name is "move" or "copy" ? "add" : name, value);
@@ -23,7 +24,7 @@ internal static class Patches
         }
     }
 
-    /// <summary>The value that stood there.</summary>
+    /// <summary>Performs an operation at a JSON pointer and returns the previous value.</summary>
     private static Value Change(Value target, Value pointer, string? operation, Value value)
     {
         string[] steps =
@@ -60,14 +61,22 @@ internal static class Patches
 
     private static Value Child(Value parent, string key) => parent.Items.ElementAtOrDefault(IndexOf(parent, key)) ?? parent[key];
 
-    private static int IndexOf(Value list, string key) =>
-        key == "-" ? list.Items.Count
-        : int.TryParse(key, out var index)
-            ? index < 0 ? list.Items.Count + index
-                : index
-        : -1;
+    private static int IndexOf(Value list, string key)
+    {
+        if (key == "-")
+        {
+            return list.Items.Count;
+        }
 
-    /// <summary>The object with the patch merged in; null where the patch deletes it.</summary>
+        if (!int.TryParse(key, out var index))
+        {
+            return -1;
+        }
+
+        return index < 0 ? list.Items.Count + index : index;
+    }
+
+    /// <summary>Applies a strategic merge patch. Returns the result, or null if the patch deletes the target.</summary>
     public static Value? Merge(Value target, Value patch, MergeKeys keys)
     {
         if (patch.IsNull || patch[Directive].Text == "delete")
@@ -96,7 +105,7 @@ internal static class Patches
         return merged;
     }
 
-    /// <summary>The items that the patch names come first, which a later patch by index sees.</summary>
+    /// <summary>Merges list items by key. Patched items come first, which affects later patches that use an index.</summary>
     private static List<Value> MergeItems(List<Value> items, List<Value> patch, MergeKeys keys)
     {
         var key = keys.KeyOf(patch);

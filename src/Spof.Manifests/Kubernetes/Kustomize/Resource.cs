@@ -4,38 +4,38 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Kustomize;
 
-/// <summary>An object while kustomizations change it.</summary>
+/// <summary>Represents a Kubernetes object that kustomizations are transforming.</summary>
 /// <param name="node">The object.</param>
-/// <param name="budget">Pays each time the object is examined or renamed.</param>
+/// <param name="budget">The work budget that is charged each time the object is examined or renamed.</param>
 internal sealed partial class Resource(Value node, Budget budget)
 {
     private const int VisitsAStep = 8;
 
-    /// <summary>Kubernetes allows 253 for most kinds. The rest of the scan copies a name into many ids and messages.</summary>
+    /// <summary>Limits names, which the scan copies into many IDs and messages. Kubernetes allows 253 for most kinds.</summary>
     private const int MaxNameLength = 1000;
 
     public Value Node { get; set; } = node;
 
     public string Kind => Node.ObjectKind;
 
-    /// <summary>What it was called before; it is still found so.</summary>
+    /// <summary>Gets the previous names and namespaces, by which the object can still be selected.</summary>
     public List<(string Name, string Namespace)> Earlier { get; } = [];
 
-    /// <summary>True for what a generator made, whose name ends with a hash of its content.</summary>
+    /// <summary>Gets or sets whether the object is generated and its name must end with a hash of its content.</summary>
     public bool NeedsHash { get; set; }
 
-    /// <summary>Returns the earlier names and namespaces, and then the current ones. The caller's pass over them is paid.</summary>
+    /// <summary>Returns the previous IDs and then the current one, and charges the budget for enumerating them.</summary>
     public IEnumerable<(string Name, string Namespace)> ListIds()
     {
         budget.Spend(1 + Earlier.Count);
         return Earlier.Append((Node.Name, Node.Namespace));
     }
 
-    /// <summary>Calls <see cref="Fields.VisitMaps"/> for a part of the object, and pays for the values that it passes.</summary>
+    /// <summary>Calls <see cref="Fields.VisitMaps"/> on part of the object and charges the budget for the traversal.</summary>
     public void VisitMaps(Value part, Action<string, Value> visit) =>
         budget.Spend(1 + (Fields.VisitMaps(part, visit) / VisitsAStep));
 
-    /// <summary>Sets its name or its namespace.</summary>
+    /// <summary>Sets the name or the namespace and records the previous one.</summary>
     public void Rename(string field, string text)
     {
         if (text.Length > MaxNameLength)
@@ -50,13 +50,13 @@ internal sealed partial class Resource(Value node, Budget budget)
 
     public bool IsOrWasCalled(string? name) => ListIds().Any(id => id.Name == name);
 
-    /// <summary>True for the object that a patch or a generator means by its own kind, name and namespace.</summary>
+    /// <summary>Returns whether a patch or generated object targets this one by its kind, name and namespace.</summary>
     public bool IsMeantBy(Value other) =>
         Kind == other.ObjectKind
         && ListIds().Any(id => id.Name == other.Name && (id.Namespace == other.Namespace || KindCatalog.IsClusterWide(Kind)));
 
-    /// <summary>The texts of a selector are patterns for the whole name.</summary>
-    /// <exception cref="EvaluationException">One is no pattern.</exception>
+    /// <summary>Returns whether a selector matches. Its values are regular expressions that must match the whole text.</summary>
+    /// <exception cref="EvaluationException">A value is not a valid regular expression.</exception>
     public bool IsSelectedBy(Value selector) =>
         Fits(selector["kind"], Kind)
         && Fits(selector["group"], Node.Group)
@@ -81,10 +81,14 @@ internal sealed partial class Resource(Value node, Budget budget)
             .All(term =>
             {
                 var (value, operation) = (labels[term.Groups[2].Value].Text, term.Groups[3].Value);
-                return operation.Length == 0
-                    ? value is null == term.Groups[1].Success
-                    : term.Groups[4].Value.Trim('(', ')').Split(',', StringSplitOptions.TrimEntries).Contains(value)
-                        == operation is not ("!=" or "notin");
+                if (operation.Length == 0)
+                {
+                    var requiresAbsence = term.Groups[1].Success;
+                    return (value is null) == requiresAbsence;
+                }
+
+                var isListed = term.Groups[4].Value.Trim('(', ')').Split(',', StringSplitOptions.TrimEntries).Contains(value);
+                return operation is "!=" or "notin" ? !isListed : isListed;
             });
 
     [GeneratedRegex(@"(!)?([\w./-]+)\s*(?:(==?|!=|in\b|notin\b)\s*(\([^()]*\)|[\w.-]*))?")]

@@ -3,12 +3,12 @@ using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Kubernetes.Kustomize;
 
-/// <summary>The changes that a kustomization makes to the objects which it has gathered.</summary>
-/// <param name="folder">Its folder.</param>
-/// <param name="resources">The objects.</param>
-/// <param name="configured">Further field specs of a transformer, by its name.</param>
-/// <param name="keysOf">How the lists of an object are patched.</param>
-/// <param name="rendering">The build.</param>
+/// <summary>Applies the transformers of a kustomization to the objects that it has collected.</summary>
+/// <param name="folder">The folder of the kustomization.</param>
+/// <param name="resources">The objects to transform.</param>
+/// <param name="configured">A function that returns the additional field specs of a transformer by name.</param>
+/// <param name="keysOf">A function that returns the merge keys of an object.</param>
+/// <param name="rendering">The context of the current build.</param>
 internal sealed class Transformers(
     string folder,
     List<Resource> resources,
@@ -27,7 +27,7 @@ internal sealed class Transformers(
         "Job",
     ];
 
-    /// <summary>Selectors that get common labels where they exist.</summary>
+    /// <summary>The paths of the selectors that receive common labels only if they already exist.</summary>
     private static readonly string[] SchedulingSelectors =
     [
         .. from kind in new[] { "podAffinity", "podAntiAffinity" }
@@ -56,7 +56,7 @@ internal sealed class Transformers(
                     Merge(target, patch, entry["options"]);
                 }
 
-                // Kustomize keeps notes of its own in the annotations, so that a patch always finds them there.
+                // Kustomize stores internal data in the annotations, so a patch can rely on that map existing.
                 target.Node.Section("metadata").Section("annotations");
                 patch.Items.ForEach(operation => Patches.Apply(rendering.Budget.Walk(target.Node), operation, rendering.Budget));
             }
@@ -142,11 +142,8 @@ internal sealed class Transformers(
 
     public void Replace(Value entry)
     {
-        foreach (
-            var replacement in entry["path"].IsNull
-                ? [entry]
-                : rendering.Documents(rendering.Open(folder, entry["path"])).SelectMany(d => d.Map is null ? d.Items : [d])
-        )
+        var replacements = entry["path"].IsNull ? [entry] : ReadReplacements(entry["path"]);
+        foreach (var replacement in replacements)
         {
             var value = replacement["sourceValue"].IsNull ? SourceOf(replacement["source"]) : replacement["sourceValue"];
             var places =
@@ -163,7 +160,10 @@ internal sealed class Transformers(
         }
     }
 
-    /// <summary>One that cannot be read may set the number of instances of all that it may mean.</summary>
+    private IEnumerable<Value> ReadReplacements(Value path) =>
+        rendering.Documents(rendering.Open(folder, path)).SelectMany(d => d.Map is null ? d.Items : [d]);
+
+    /// <summary>Reads the patches of an entry. On failure, marks the replica count of every possible target as unknown.</summary>
     private List<Value> PatchesOf(Value entry)
     {
         try
@@ -191,7 +191,7 @@ internal sealed class Transformers(
         return new(file.Text, file.Start);
     }
 
-    /// <summary>A scalar keeps the type that it had.</summary>
+    /// <summary>Returns the value that a replacement writes to a field. A string field remains a string.</summary>
     private static Value Replaced(Value old, Value value, Value options)
     {
         if (value.Text is not { } text)
@@ -205,11 +205,9 @@ internal sealed class Transformers(
             text = string.Join(delimiter, parts.Take(index).Append(text).Concat(parts.Skip(index + 1)));
         }
 
-        return value with
-        {
-            Data = old.Data is string ? text : YamlConversion.Resolve(text, isHelm: false),
-            At = old.At is { } at ? at with { ValueAt = value.At } : value.At,
-        };
+        var data = old.Data is string ? text : YamlConversion.Resolve(text, isHelm: false);
+        var position = old.At is { } at ? at with { ValueAt = value.At } : value.At;
+        return value with { Data = data, At = position };
     }
 
     private static int IndexIn(Value options) => (int)(options["index"].Data as long? ?? 0);
@@ -237,20 +235,16 @@ internal sealed class Transformers(
     private List<Resource> Required(Predicate<Resource> isMeant, string what) =>
         resources.FindAll(isMeant) is [_, ..] found ? found : throw new EvaluationException($"no object matches {what}");
 
-    /// <summary>The patch does not say what the object is called, unless it is allowed to.</summary>
+    /// <summary>Applies a strategic merge patch. The name and kind are preserved unless the options allow a change.</summary>
     private void Merge(Resource target, Value patch, Value options)
     {
         var node = target.Node;
+        var kindSource = options["allowKindChange"].Data is true ? patch : node;
+        var nameSource = options["allowNameChange"].Data is true ? patch : node;
         var identity = Value.MapOf(
             ("apiVersion", node["apiVersion"]),
-            ("kind", (options["allowKindChange"].Data is true ? patch : node)["kind"]),
-            (
-                "metadata",
-                Value.MapOf(
-                    ("name", (options["allowNameChange"].Data is true ? patch : node)["metadata"]["name"]),
-                    ("namespace", node["metadata"]["namespace"])
-                )
-            )
+            ("kind", kindSource["kind"]),
+            ("metadata", Value.MapOf(("name", nameSource["metadata"]["name"]), ("namespace", node["metadata"]["namespace"])))
         );
         if (Patches.Merge(node, HelmValues.Overlay(patch, identity), keysOf(node)) is { } merged)
         {
@@ -267,12 +261,19 @@ internal sealed class Transformers(
 
     private IEnumerable<Field> Metadata(string field, bool withTemplates) =>
         from resource in resources
-        from owner in !withTemplates ? [""]
-        : resource.Kind == "CronJob" ? ["", "spec/jobTemplate", "spec/jobTemplate/spec/template"]
-        : PodOwners.Contains(resource.Kind) ? ["", "spec/template"]
-        : new[] { "" }
+        from owner in withTemplates ? GetMetadataOwnerPaths(resource.Kind) : [""]
         from map in Fields.BySpec(resource.Node, $"{owner}/metadata/{field}", creates: true)
         select map;
+
+    private static string[] GetMetadataOwnerPaths(string kind)
+    {
+        if (kind == "CronJob")
+        {
+            return ["", "spec/jobTemplate", "spec/jobTemplate/spec/template"];
+        }
+
+        return PodOwners.Contains(kind) ? ["", "spec/template"] : [""];
+    }
 
     private static IEnumerable<Field> Selectors(Value node) =>
         node.ObjectKind switch

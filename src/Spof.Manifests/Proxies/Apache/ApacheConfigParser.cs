@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Proxies.Apache;
 
-/// <summary>Reads <c>ProxyPass</c> of Apache httpd, and the balancers that it names (mod_proxy, mod_proxy_balancer).</summary>
+/// <summary>Reads Apache httpd <c>ProxyPass</c> directives and their balancers (mod_proxy, mod_proxy_balancer).</summary>
 internal sealed class ApacheConfigParser : IProxyConfigParser
 {
     private const string Balancer = "balancer://";
@@ -35,23 +35,23 @@ internal sealed class ApacheConfigParser : IProxyConfigParser
                         : ofBalancer
                             .FindAll(l => l.Words is ["balancermember", _, ..])
                             .ConvertAll(l => collector.Backend(l.Words[1], l.Words.Contains("status=+H"), l.At));
+                    var unknownReason =
+                        backends.Count == 0 || backends.Contains(null) ? "its addresses are not in this file" : null;
+                    var sentPath = url.Split('/', 4) is [_, _, _, var sent] ? RewrittenPath.Start("/" + sent) : "/";
+                    var settingNames = ofBalancer
+                        .Append(line)
+                        .SelectMany(l => l.Words)
+                        .Select(w => w.Split('=')[0].ToLowerInvariant());
                     collector.AddRoute(
                         port,
                         host,
                         path,
                         backends.OfType<BackendDeclaration>(),
-                        backends.Count == 0 || backends.Contains(null) ? "its addresses are not in this file" : null,
+                        unknownReason,
                         line.At,
                         $"ProxyPass {path}",
-                        sentPath: url.Split('/', 4) is [_, _, _, var sent] ? RewrittenPath.Start("/" + sent) : "/",
-                        weakness: backends.Count < 2
-                            ? null
-                            : FailoverOf([
-                                .. ofBalancer
-                                    .Append(line)
-                                    .SelectMany(l => l.Words)
-                                    .Select(w => w.Split('=')[0].ToLowerInvariant()),
-                            ])
+                        sentPath: sentPath,
+                        weakness: backends.Count < 2 ? null : FailoverOf([.. settingNames])
                     );
                     break;
             }
@@ -73,7 +73,7 @@ internal sealed class ApacheConfigParser : IProxyConfigParser
     private static string? BalancerOf(string? url) =>
         url?.StartsWith(Balancer, StringComparison.Ordinal) == true ? url[Balancer.Length..].Split('/')[0] : null;
 
-    /// <summary>Each directive, its name in lower case, with the argument of the section <c>Proxy</c> or <c>Location</c> around it.</summary>
+    /// <summary>Returns each directive, with a lowercase name and the argument of its <c>Proxy</c> or <c>Location</c>.</summary>
     private static IEnumerable<(string[] Words, string? Section, SourcePosition At)> LinesOf(RouteCollector collector)
     {
         string? section = null;
@@ -85,10 +85,12 @@ internal sealed class ApacheConfigParser : IProxyConfigParser
             )
             {
                 words[0] = words[0].ToLowerInvariant();
-                section =
-                    words is ["<proxy" or "<location", var argument, ..] ? argument
-                    : words[0] is "</proxy" or "</location" ? null
-                    : section;
+                section = words switch
+                {
+                    ["<proxy" or "<location", var argument, ..] => argument,
+                    ["</proxy" or "</location", ..] => null,
+                    _ => section,
+                };
                 yield return (words, section, collector.Source.Origin.Within(number + 1, 1));
             }
         }

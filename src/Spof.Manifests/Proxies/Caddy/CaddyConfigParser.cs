@@ -37,7 +37,7 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
                 var line = lines[_at++];
                 if (!line.Opens || _host is not null || _port is not null)
                 {
-                    // A file with one site may leave its braces out: the first line is then the address.
+                    // A file with a single site can omit the braces. Its first line is then the site address.
                     if (_host is null && _port is null && line.Words.Length > 0 && !IsDirective(line.Words[0]))
                     {
                         Site(line.Words);
@@ -75,15 +75,18 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             var text = collector.Expand(addresses[0].TrimEnd(',')).Text;
             var isPortOnly = text.StartsWith(':');
             _host = isPortOnly || addresses.Length > 1 ? null : address?.Host;
-            _port =
-                isPortOnly ? BackendAddress.ListenPort(text)
-                : addresses.Length > 1 ? null
-                : address?.Port
-                    ?? (
-                        address?.Scheme == "http" ? 80
-                        : address is null ? null
-                        : 443
-                    );
+            if (isPortOnly)
+            {
+                _port = BackendAddress.ListenPort(text);
+            }
+            else if (addresses.Length > 1 || address is null)
+            {
+                _port = null;
+            }
+            else
+            {
+                _port = address.Port ?? (address.Scheme == "http" ? 80 : 443);
+            }
         }
 
         private void Block(string? path, int depth)
@@ -227,24 +230,33 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             var fix = BackendFailover.HealthCheck("Add 'health_uri' and 'lb_try_duration' to 'reverse_proxy'.");
             var remembers = settings.Contains("fail_duration");
 
-            // Each try chooses anew: a sticky policy takes the same upstream, and a few tries at random may all meet the dead one.
+            // Each retry selects again. A sticky policy picks the same upstream, and a few random picks can all hit the failed
+            // one.
             var policy = settings["lb_policy"].FirstOrDefault()?.ElementAtOrDefault(1) ?? "random";
             var triesAnother = policy.EndsWith("round_robin", StringComparison.Ordinal)
                 ? settings.Contains("lb_try_duration") || settings.Contains("lb_retries")
                 : policy is "random" or "random_choose" or "least_conn" && settings.Contains("lb_try_duration");
-            return settings.Contains("health_uri")
+            if (
+                settings.Contains("health_uri")
                 || settings.Contains("health_path")
                 || settings.Contains("health_port")
                 || settings.Contains("import")
-                    ? null
-                : remembers || triesAnother
-                    ? BackendFailover.Partial(
-                        "Caddy",
-                        remembers && settings.Contains("response_header_timeout"),
-                        remembers && settings.Contains("unhealthy_status"),
-                        fix
-                    )
-                : BackendFailover.None("Caddy", fix);
+            )
+            {
+                return null;
+            }
+
+            if (!remembers && !triesAnother)
+            {
+                return BackendFailover.None("Caddy", fix);
+            }
+
+            return BackendFailover.Partial(
+                "Caddy",
+                remembers && settings.Contains("response_header_timeout"),
+                remembers && settings.Contains("unhealthy_status"),
+                fix
+            );
         }
 
         private string? Matched(string[] arguments, out int taken)
@@ -256,16 +268,27 @@ internal sealed class CaddyConfigParser : IProxyConfigParser
             }
 
             taken = 1;
-            return first[0] == '@' ? _matchers.GetValueOrDefault(first)
-                : first == "*" ? null
-                : first;
+            return first switch
+            {
+                ['@', ..] => _matchers.GetValueOrDefault(first),
+                "*" => null,
+                _ => first,
+            };
         }
 
         private void SkipBlock()
         {
             for (var depth = 1; _at < lines.Count && depth > 0; _at++)
             {
-                depth += (lines[_at].Opens ? 1 : 0) - (lines[_at].Closes ? 1 : 0);
+                if (lines[_at].Opens)
+                {
+                    depth++;
+                }
+
+                if (lines[_at].Closes)
+                {
+                    depth--;
+                }
             }
         }
 

@@ -3,11 +3,11 @@ using Spof.Manifests.Containers;
 
 namespace Spof.Manifests.Proxies.Caddy;
 
-/// <summary>One line of a Caddyfile.</summary>
-/// <param name="Words">Its words without the brace.</param>
-/// <param name="Opens">True when it ends with an opening brace.</param>
-/// <param name="Closes">True when it is a closing brace.</param>
-/// <param name="At">Where it stands.</param>
+/// <summary>Represents one line of a Caddyfile.</summary>
+/// <param name="Words">The words, excluding the brace.</param>
+/// <param name="Opens">Whether the line ends with an opening brace.</param>
+/// <param name="Closes">Whether the line is a closing brace.</param>
+/// <param name="At">The location of the line.</param>
 internal sealed record CaddyLine(string[] Words, bool Opens, bool Closes, SourcePosition At)
 {
     public static List<CaddyLine> Split(string text, SourcePosition origin)
@@ -31,7 +31,8 @@ internal sealed record CaddyLine(string[] Words, bool Opens, bool Closes, Source
 
             var at = origin.Within(number, line.Length - line.AsSpan().TrimStart().Length + 1);
             var opens = trimmed == "{" || trimmed.EndsWith(" {", StringComparison.Ordinal);
-            var words = trimmed == "}" ? [] : CommandWords.Split(opens ? trimmed[..^1] : trimmed);
+            var content = opens ? trimmed[..^1] : trimmed;
+            var words = trimmed == "}" ? [] : CommandWords.Split(content);
             lines.Add(new CaddyLine([.. words], opens, trimmed == "}", at));
         }
 
@@ -39,7 +40,7 @@ internal sealed record CaddyLine(string[] Words, bool Opens, bool Closes, Source
     }
 
     /// <summary>
-    /// A placeholder for an environment variable (<c>{$NAME}</c>, <c>{$NAME:default}</c>, <c>{env.NAME}</c>) as a shell writes it.
+    /// Converts environment placeholders (<c>{$NAME}</c>, <c>{$NAME:default}</c>, <c>{env.NAME}</c>) to shell syntax.
     /// </summary>
     public static string ShellStyle(string text)
     {
@@ -52,10 +53,12 @@ internal sealed record CaddyLine(string[] Words, bool Opens, bool Closes, Source
         )
         {
             var name = text.AsSpan((open + 1)..close);
-            var length =
-                name.StartsWith("$", StringComparison.Ordinal) ? 1
-                : name.StartsWith("env.", StringComparison.Ordinal) ? 4
-                : 0;
+            var length = name switch
+            {
+                ['$', ..] => 1,
+                ['e', 'n', 'v', '.', ..] => 4,
+                _ => 0,
+            };
             if (length == 0)
             {
                 break;

@@ -1,6 +1,8 @@
 namespace Spof.Manifests.Proxies.Envoy;
 
-/// <summary>Reads the static part of an Envoy bootstrap file (versions 2 and 3): listeners, routes, clusters, endpoints.</summary>
+/// <summary>
+/// Reads the static part of an Envoy bootstrap file (versions 2 and 3): listeners, routes, clusters, endpoints.
+/// </summary>
 internal sealed class EnvoyConfigParser : IProxyConfigParser
 {
     public string Format => "envoy";
@@ -158,7 +160,11 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
             );
         }
 
-        /// <summary>By the documentation of Envoy (health checking, outlier detection, priority levels), not run: without either, every endpoint counts as healthy.</summary>
+        /// <summary>Returns the failover weakness of a cluster, or null if it has health checks or outlier detection.</summary>
+        /// <remarks>
+        /// Without either, every endpoint counts as healthy. Based on Envoy's documentation (health checking, outlier detection,
+        /// priority levels); not measured.
+        /// </remarks>
         private static Weakness? FailoverOf(
             YamlNode cluster,
             YamlNode action,
@@ -167,46 +173,63 @@ internal sealed class EnvoyConfigParser : IProxyConfigParser
         )
         {
             var fix = BackendFailover.HealthCheck("Add 'health_checks' or 'outlier_detection' to the cluster.");
-            return cluster["health_checks"] is not null || cluster["outlier_detection"] is not null ? null
-                : backends.Count == 1
-                || (
-                    (client?.HasRetry == true || action["max_connect_attempts"]?.Integer > 1)
-                    && backends.Count(b => !b.IsBackup) > 1
-                )
-                    ? BackendFailover.Partial("Envoy", noticesFrozen: false, noticesErrors: false, fix)
+            if (cluster["health_checks"] is not null || cluster["outlier_detection"] is not null)
+            {
+                return null;
+            }
+
+            var canRetry = client?.HasRetry == true || action["max_connect_attempts"]?.Integer > 1;
+            return backends.Count == 1 || (canRetry && backends.Count(b => !b.IsBackup) > 1)
+                ? BackendFailover.Partial("Envoy", noticesFrozen: false, noticesErrors: false, fix)
                 : BackendFailover.None("Envoy", fix);
         }
 
-        /// <summary>Time limit and retries of a route (config.route.v3.RouteAction): 15 s and none where it says nothing; a timeout of 0 is none.</summary>
+        /// <summary>Reads the timeout and retries of a route (config.route.v3.RouteAction).</summary>
+        /// <remarks>The defaults are 15 seconds and no retries. A timeout of 0 disables the timeout.</remarks>
         private Resilience ClientOf(YamlNode action, YamlNode virtualHost)
         {
             const double DefaultSeconds = 15;
             var timeout = action["timeout"];
             var retry = action["retry_policy"] ?? virtualHost["retry_policy"];
-            var attempts =
-                retry?["retry_on"] is null ? 1
-                : retry["num_retries"] is { } count ? count.Integer + 1
-                : 2;
-            var total =
-                timeout is null ? DefaultSeconds
-                : DurationText.Seconds(timeout.Text) is { } seconds
-                    ? seconds == 0 ? double.PositiveInfinity
-                        : seconds
-                : default(double?);
-            var single = retry?["per_try_timeout"] is { } each ? DurationText.Seconds(each.Text) : total;
+            var total = timeout is null ? DefaultSeconds : ParseRouteTimeout(timeout);
+            var single = retry?["per_try_timeout"] is { } perTryTimeout ? DurationText.Seconds(perTryTimeout.Text) : total;
+            var evidence = new List<Evidence>();
+            if (timeout is not null)
+            {
+                evidence.Add(Forwarding.At(At(timeout), $"timeout: {timeout.Text}"));
+            }
+
+            if (retry is not null)
+            {
+                evidence.Add(Forwarding.At(At(retry), "retry_policy"));
+            }
+
             return Forwarding.ResilienceOfProxy(
                 single,
-                attempts,
+                GetMaxAttempts(retry),
                 timeout is null ? "envoy route timeout" : null,
-                new[]
-                {
-                    timeout is null ? null : Forwarding.At(At(timeout), $"timeout: {timeout.Text}"),
-                    retry is null ? null : Forwarding.At(At(retry), "retry_policy"),
-                }.OfType<Evidence>(),
+                evidence,
                 total
             );
         }
 
+        private static double? ParseRouteTimeout(YamlNode timeout)
+        {
+            var seconds = DurationText.Seconds(timeout.Text);
+            return seconds == 0 ? double.PositiveInfinity : seconds;
+        }
+
+        private static int? GetMaxAttempts(YamlNode? retryPolicy)
+        {
+            if (retryPolicy?["retry_on"] is null)
+            {
+                return 1;
+            }
+
+            return retryPolicy["num_retries"] is { } count ? count.Integer + 1 : 2;
+        }
+
+        /// <summary>Adds the endpoints of a cluster. Returns the reason if they cannot be read; otherwise, null.</summary>
         private string? Endpoints(YamlNode cluster, List<BackendDeclaration> backends)
         {
             var before = backends.Count;

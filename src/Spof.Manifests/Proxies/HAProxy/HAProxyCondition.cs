@@ -1,8 +1,8 @@
 namespace Spof.Manifests.Proxies.HAProxy;
 
 /// <summary>
-/// When a rule applies: <c>if</c> or <c>unless</c>, then names of access lists and tests in braces, all of which must hold; <c>or</c>
-/// parts alternatives, and <c>!</c> turns one around.
+/// Represents the condition of a rule: <c>if</c> or <c>unless</c>, followed by ACL names and tests in braces that must all
+/// match. <c>or</c> separates alternatives, and <c>!</c> negates a term.
 /// </summary>
 internal sealed class HAProxyCondition
 {
@@ -12,8 +12,8 @@ internal sealed class HAProxyCondition
         [],
     ];
 
-    /// <param name="words">The words after the rule itself; none for a rule that always applies.</param>
-    /// <param name="lists">Access lists by name; several lines of one name hold when one of them does.</param>
+    /// <param name="words">The words after the rule; empty for a rule that always applies.</param>
+    /// <param name="lists">The ACLs by name. An ACL with several lines matches if any line does.</param>
     public HAProxyCondition(IReadOnlyList<string> words, IReadOnlyDictionary<string, List<HAProxyTest>> lists)
     {
         _isUnless = words is ["unless", ..];
@@ -59,10 +59,10 @@ internal sealed class HAProxyCondition
 
     public IEnumerable<HAProxyTest> Tests => _alternatives.SelectMany(a => a).SelectMany(t => t.AnyOf);
 
-    /// <summary>The backend whose servers decide whether the rule applies; null where none does.</summary>
+    /// <summary>Gets the backend whose server availability the condition tests, or null.</summary>
     public string? Watches => Tests.FirstOrDefault(t => t.Subject == TestSubject.Outage)?.Values.FirstOrDefault();
 
-    /// <summary>Whether the rule applies to the requests to a host and below a path; null where it does to some of them.</summary>
+    /// <summary>Returns whether the rule applies to requests for a host and path prefix, or null if it applies to some.</summary>
     public bool? Applies(string? host, string? path)
     {
         var holds = Any(

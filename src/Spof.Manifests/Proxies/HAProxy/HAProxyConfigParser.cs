@@ -5,8 +5,8 @@ using Spof.Text;
 namespace Spof.Manifests.Proxies.HAProxy;
 
 /// <summary>
-/// Reads HAProxy configurations: what each listener passes to. In a Go template (confd, consul-template) the sections are read and the
-/// servers that the template fills in are unknown.
+/// Reads the routes of each listener in an HAProxy configuration. In a Go template (confd, consul-template), the sections are
+/// read, and the servers that the template generates are unknown.
 /// </summary>
 internal sealed partial class HAProxyConfigParser : IProxyConfigParser
 {
@@ -48,7 +48,7 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
         var collector = new RouteCollector(source);
         var sections = Sections(source, collector);
         var backends = new Dictionary<string, HAProxySection>(StringComparer.Ordinal);
-        // A folder of files is one configuration: a backend may stand beside the frontend.
+        // The files in a folder form one configuration, so a backend can be in a different file than its frontend.
         var beside = source
             .Include("*.cfg")
             .Where(f => f.FileName != source.FileName)
@@ -88,7 +88,7 @@ internal sealed partial class HAProxyConfigParser : IProxyConfigParser
                     Limits = defaults ?? HAProxyLimits.None,
                 };
                 sections.Add(current);
-                // The old form: listen NAME ADDRESS
+                // Legacy syntax: listen NAME ADDRESS
                 if (line is { Keyword: "listen" or "frontend", Words: [_, _, var address, ..] } && address.Contains(':'))
                 {
                     Bind(current, address, line.At, collector);

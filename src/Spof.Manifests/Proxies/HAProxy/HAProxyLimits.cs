@@ -3,32 +3,32 @@ using System.Globalization;
 namespace Spof.Manifests.Proxies.HAProxy;
 
 /// <summary>
-/// How long HAProxy waits for a server, how often it sends a request and when it turns to another server, as a section and the <c>defaults</c> before it say. By itself it repeats
-/// failed connections only, which the server never sees as requests; <c>retry-on</c> adds more.
+/// Holds the timeout, retry and failover settings of an HAProxy section and its <c>defaults</c>. By default, HAProxy retries
+/// only failed connections, which never reach the server as requests; <c>retry-on</c> enables other retries.
 /// </summary>
-/// <param name="IsHttp">True in HTTP mode; a stream of bytes knows no requests.</param>
-/// <param name="Server">The line <c>timeout server</c>; without it nothing ends a request.</param>
-/// <param name="Retries">The line <c>retries</c>.</param>
-/// <param name="RetryOn">The line <c>retry-on</c>.</param>
+/// <param name="IsHttp">Whether the section is in HTTP mode. TCP mode has no concept of requests.</param>
+/// <param name="Server">The <c>timeout server</c> line, or null if requests never time out.</param>
+/// <param name="Retries">The <c>retries</c> line, or null.</param>
+/// <param name="RetryOn">The <c>retry-on</c> line, or null.</param>
 internal sealed record HAProxyLimits(bool IsHttp, HAProxyLine? Server, HAProxyLine? Retries, HAProxyLine? RetryOn)
 {
     private const int DefaultRetries = 3;
 
-    /// <summary>HAProxy counts milliseconds where no unit is written.</summary>
+    /// <summary>HAProxy interprets a duration without a unit as milliseconds.</summary>
     private const double Unit = 0.001;
 
     public static HAProxyLimits None { get; } = new(false, null, null, null);
 
-    /// <summary>True where each server is checked, whatever its own line says.</summary>
+    /// <summary>Gets whether <c>default-server</c> enables health checks for all servers.</summary>
     public bool ChecksServers { get; private init; }
 
-    /// <summary>True where a request whose server refuses goes to another one.</summary>
+    /// <summary>Gets whether a request is sent to another server when its server refuses the connection.</summary>
     public bool Redispatches { get; private init; }
 
-    /// <summary>True where a check asks for a page, and not only for a connection.</summary>
+    /// <summary>Gets whether health checks send a request instead of only opening a connection.</summary>
     public bool ChecksPages { get; private init; }
 
-    /// <summary>With what a line adds; the same where it speaks of something else.</summary>
+    /// <summary>Returns a copy with the setting of a line applied, or this instance if the line is unrelated.</summary>
     public HAProxyLimits With(HAProxyLine line) =>
         line.Words switch
         {
@@ -53,18 +53,22 @@ internal sealed record HAProxyLimits(bool IsHttp, HAProxyLine? Server, HAProxyLi
             return null;
         }
 
-        var retries =
-            Retries is null ? DefaultRetries
-            : int.TryParse(Retries.Words[1], NumberStyles.None, CultureInfo.InvariantCulture, out var stated) ? stated
-            : default(int?);
         var repeats = RetryOn?.Words.Skip(1).Any(e => e is not ("none" or "conn-failure")) == true;
-        return Forwarding.ResilienceOfProxy(
-            Server is null ? double.PositiveInfinity : DurationText.Seconds(Server.Words[2], Unit),
-            repeats ? retries + 1 : 1,
-            null,
-            new[] { Server, repeats ? Retries : null, RetryOn }
-                .OfType<HAProxyLine>()
-                .Select(l => Forwarding.At(l.At, string.Join(' ', l.Words)))
-        );
+        var timeoutSeconds = Server is null ? double.PositiveInfinity : DurationText.Seconds(Server.Words[2], Unit);
+        var attempts = repeats ? GetRetryCount() + 1 : 1;
+        var evidence = new[] { Server, repeats ? Retries : null, RetryOn }
+            .OfType<HAProxyLine>()
+            .Select(l => Forwarding.At(l.At, string.Join(' ', l.Words)));
+        return Forwarding.ResilienceOfProxy(timeoutSeconds, attempts, null, evidence);
+    }
+
+    private int? GetRetryCount()
+    {
+        if (Retries is null)
+        {
+            return DefaultRetries;
+        }
+
+        return int.TryParse(Retries.Words[1], NumberStyles.None, CultureInfo.InvariantCulture, out var count) ? count : null;
     }
 }

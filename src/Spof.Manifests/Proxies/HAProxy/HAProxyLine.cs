@@ -2,12 +2,12 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Manifests.Proxies.HAProxy;
 
-/// <summary>One line of a HAProxy configuration in words, quotes removed.</summary>
+/// <summary>Represents one line of an HAProxy configuration as words without quotes.</summary>
 internal sealed partial record HAProxyLine(string[] Words, SourcePosition At)
 {
     public string Keyword => Words[0];
 
-    /// <summary>Cuts a text into lines; comments and empty lines are left out, lines of a Go template are marked.</summary>
+    /// <summary>Splits text into lines, omitting comments and empty lines and marking Go template lines.</summary>
     public static IEnumerable<(HAProxyLine Line, bool IsTemplate)> Split(string text, SourcePosition origin)
     {
         var number = 0;

@@ -1,12 +1,12 @@
 namespace Spof.Manifests.Proxies.HAProxy;
 
 /// <summary>
-/// What a listener passes where. Its rules are asked in order, so each part of the requests that some rule tells apart (by host, by the
-/// beginning of the path) is held against all of them.
+/// Builds the routes of an HAProxy frontend or listen section. Rules are evaluated in order, so each host and path prefix that
+/// any rule distinguishes is tested against all rules.
 /// </summary>
 internal sealed class HAProxyRouting
 {
-    /// <summary>Hosts and paths that are told apart, and pairs of them.</summary>
+    /// <summary>The maximum number of distinct hosts and paths, and of host-path pairs, that are evaluated.</summary>
     private const int MaxValues = 1_000;
 
     private readonly HAProxySection _section;
@@ -16,19 +16,22 @@ internal sealed class HAProxyRouting
     private readonly Answer? _default;
 
     /// <param name="section">The frontend or listen section.</param>
-    /// <param name="backends">Backends by name.</param>
-    /// <param name="collector">Receives the routes.</param>
+    /// <param name="backends">The backend sections by name.</param>
+    /// <param name="collector">The collector that receives the routes.</param>
     public HAProxyRouting(HAProxySection section, IReadOnlyDictionary<string, HAProxySection> backends, RouteCollector collector)
     {
         (_section, _backends, _collector) = (section, backends, collector);
         _rules = section.Uses.ConvertAll(u =>
             (u.Backend, new HAProxyCondition(u.Condition, section.AccessLists), AnswerOf(u.Backend, u.At, "use_backend"))
         );
-        _default =
-            section.Servers.Count > 0 || section.UnknownReason is not null
-                ? new Answer(section, section.At, $"{section.Kind} {section.Name}")
-            : section.DefaultBackend is { } name ? AnswerOf(name, section.DefaultBackendAt!, "default_backend")
-            : null;
+        if (section.Servers.Count > 0 || section.UnknownReason is not null)
+        {
+            _default = new Answer(section, section.At, $"{section.Kind} {section.Name}");
+        }
+        else if (section.DefaultBackend is { } name)
+        {
+            _default = AnswerOf(name, section.DefaultBackendAt!, "default_backend");
+        }
     }
 
     public void Collect()
@@ -91,8 +94,8 @@ internal sealed class HAProxyRouting
         [.. tests.Where(t => subjects.Contains(t.Subject)).SelectMany(t => t.Values).Distinct(StringComparer.Ordinal)];
 
     /// <summary>
-    /// All that may answer. Who is asked only while another backend is away is its backup, whether the rule says so of the one or of the other:
-    /// "sorry if app is down" and "app if it is up", with sorry for the rest.
+    /// Returns all targets that can serve a host and path. A target that is used only while another backend is down is its
+    /// backup, whether the rule reads "use fallback if app is down" or "use app if it is up" with fallback as the default.
     /// </summary>
     private List<(Answer Answer, bool IsBackup)> AnswersTo(string? host, string? path)
     {
@@ -138,21 +141,18 @@ internal sealed class HAProxyRouting
     private Answer AnswerOf(string name, SourcePosition at, string keyword)
     {
         var text = $"{keyword} {name}";
-        return new Answer(
-            _backends.TryGetValue(name, out var backend)
-                ? backend
-                : new HAProxySection("backend", name, at)
-                {
-                    UnknownReason = name.Contains("%[", StringComparison.Ordinal)
-                        ? "the backend is selected per request"
-                        : $"there is no backend '{name}' in the file",
-                },
-            at,
-            text
-        );
+        if (_backends.TryGetValue(name, out var backend))
+        {
+            return new Answer(backend, at, text);
+        }
+
+        var reason = name.Contains("%[", StringComparison.Ordinal)
+            ? "the backend is selected per request"
+            : $"there is no backend '{name}' in the file";
+        return new Answer(new HAProxySection("backend", name, at) { UnknownReason = reason }, at, text);
     }
 
-    /// <summary>What answers when a rule applies; two are equal when they are the same rule.</summary>
+    /// <summary>Represents the backend that a rule selects. Instances are compared by reference, one per rule.</summary>
     private sealed class Answer(HAProxySection backend, SourcePosition at, string text)
     {
         public HAProxySection Backend { get; } = backend;

@@ -5,7 +5,7 @@ internal sealed class HAProxySection(string kind, string name, SourcePosition at
 {
     private static readonly Remedy CheckPages = BackendFailover.HealthCheck("Add 'option httpchk', and 'check' to each server.");
 
-    /// <summary>frontend, backend or listen.</summary>
+    /// <summary>Gets the section keyword: "frontend", "backend" or "listen".</summary>
     public string Kind { get; } = kind;
 
     public string Name { get; } = name;
@@ -16,28 +16,54 @@ internal sealed class HAProxySection(string kind, string name, SourcePosition at
 
     public List<BackendDeclaration> Servers { get; } = [];
 
-    /// <summary>Servers that are no backups and are never asked for their health.</summary>
+    /// <summary>Gets the servers that are not backups and have no health check.</summary>
     public List<BackendDeclaration> Unchecked { get; } = [];
 
-    /// <summary>
-    /// Those that decide: without a check a server that is lost keeps its share of the requests, and its backup never gets one (run with HAProxy 2.6.12 and 3.4.0).
-    /// </summary>
-    public IReadOnlyList<BackendDeclaration> AskedServers =>
-        NoticesLosses ? Servers
-        : Limits.Redispatches ? Servers.FindAll(s => !s.IsBackup)
-        : Unchecked;
+    /// <summary>Gets the servers that determine the availability of the section.</summary>
+    /// <remarks>
+    /// Without a health check, a failed server keeps its share of the requests and its backup gets none (measured with HAProxy
+    /// 2.6.12 and 3.4.0).
+    /// </remarks>
+    public IReadOnlyList<BackendDeclaration> AskedServers
+    {
+        get
+        {
+            if (NoticesLosses)
+            {
+                return Servers;
+            }
 
-    /// <summary>What keeps a server from taking over the requests of another; null where nothing does.</summary>
-    public Weakness? Weakness =>
-        Servers.Count < 2 || UnknownReason is not null ? null
-        : !NoticesLosses && (!Limits.Redispatches || AskedServers.Count == 1)
-            ? BackendFailover.None("HAProxy", Limits.IsHttp ? CheckPages : new("Add 'check' to each server."))
-        : !Limits.IsHttp || (NoticesLosses && Limits.ChecksPages) ? null
-        : BackendFailover.Partial("HAProxy", noticesFrozen: false, noticesErrors: false, CheckPages);
+            return Limits.Redispatches ? Servers.FindAll(s => !s.IsBackup) : Unchecked;
+        }
+    }
+
+    /// <summary>Gets the weakness that prevents failover between the servers, or null if there is none.</summary>
+    public Weakness? Weakness
+    {
+        get
+        {
+            if (Servers.Count < 2 || UnknownReason is not null)
+            {
+                return null;
+            }
+
+            if (!NoticesLosses && (!Limits.Redispatches || AskedServers.Count == 1))
+            {
+                return BackendFailover.None("HAProxy", Limits.IsHttp ? CheckPages : new("Add 'check' to each server."));
+            }
+
+            if (!Limits.IsHttp || (NoticesLosses && Limits.ChecksPages))
+            {
+                return null;
+            }
+
+            return BackendFailover.Partial("HAProxy", noticesFrozen: false, noticesErrors: false, CheckPages);
+        }
+    }
 
     private bool NoticesLosses => Unchecked.Count == 0 || UnknownReason is not null;
 
-    /// <summary>Why servers of it are not known; null when all are.</summary>
+    /// <summary>Gets or sets the reason why some servers are unknown, or null if all are known.</summary>
     public string? UnknownReason { get; set; }
 
     public HAProxyLimits Limits { get; set; } = HAProxyLimits.None;
@@ -46,9 +72,9 @@ internal sealed class HAProxySection(string kind, string name, SourcePosition at
 
     public SourcePosition? DefaultBackendAt { get; set; }
 
-    /// <summary>Backends that are used under a condition, in order.</summary>
+    /// <summary>Gets the <c>use_backend</c> rules in order.</summary>
     public List<(string Backend, IReadOnlyList<string> Condition, SourcePosition At)> Uses { get; } = [];
 
-    /// <summary>Access lists by name; the tests of several lines are one list.</summary>
+    /// <summary>Gets the ACLs by name. Lines with the same name add tests to one ACL.</summary>
     public Dictionary<string, List<HAProxyTest>> AccessLists { get; } = new(StringComparer.Ordinal);
 }

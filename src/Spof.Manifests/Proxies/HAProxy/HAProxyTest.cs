@@ -2,10 +2,10 @@ namespace Spof.Manifests.Proxies.HAProxy;
 
 internal enum TestSubject
 {
-    /// <summary>Something that the place of a request does not tell: its method, its caller, a cookie.</summary>
+    /// <summary>A property other than the host or path, such as the method, the client or a cookie.</summary>
     Other,
 
-    /// <summary>Holds for every request.</summary>
+    /// <summary>Nothing; the test matches every request.</summary>
     Always,
 
     /// <summary>Whether servers of a backend are up.</summary>
@@ -20,12 +20,12 @@ internal enum TestSubject
     PathStart,
 }
 
-/// <summary>A test of an access list, such as <c>path_beg /api /v2</c>: it holds when one of its values fits.</summary>
-/// <param name="Subject">What is tested.</param>
-/// <param name="Values">Hosts, with a star where only their beginning or end is given, paths, or the backend that may be away.</param>
+/// <summary>Represents an ACL test, such as <c>path_beg /api /v2</c>. It matches if any of its values matches.</summary>
+/// <param name="Subject">The property that is tested.</param>
+/// <param name="Values">The hosts (with <c>*</c> for a prefix or suffix match), the paths, or the monitored backend.</param>
 internal sealed record HAProxyTest(TestSubject Subject, ImmutableArray<string> Values)
 {
-    /// <param name="words">The sample, its flags and the values.</param>
+    /// <param name="words">The sample fetch name, followed by its flags and values.</param>
     public static HAProxyTest Parse(IReadOnlyList<string> words)
     {
         var sample = words.Count == 0 ? "" : words[0].ToLowerInvariant();
@@ -39,7 +39,7 @@ internal sealed record HAProxyTest(TestSubject Subject, ImmutableArray<string> V
             }
             else if (words[i] is "-f" or "-M")
             {
-                // The values stand in a file of their own.
+                // The values are in a separate file.
                 return new HAProxyTest(TestSubject.Other, []);
             }
             else if (!words[i].StartsWith('-'))
@@ -50,10 +50,10 @@ internal sealed record HAProxyTest(TestSubject Subject, ImmutableArray<string> V
 
         var name = sample.Split(',', '(')[0];
         var ending = name[(name.LastIndexOf('_') + 1)..];
-        match =
-            match.Length > 0 ? match
-            : ending is "beg" or "dir" or "end" or "sub" or "dom" or "reg" ? ending
-            : "str";
+        if (match.Length == 0)
+        {
+            match = ending is "beg" or "dir" or "end" or "sub" or "dom" or "reg" ? ending : "str";
+        }
         if (name is "always_true" or "true")
         {
             return new HAProxyTest(TestSubject.Always, []);
@@ -90,7 +90,10 @@ internal sealed record HAProxyTest(TestSubject Subject, ImmutableArray<string> V
         };
     }
 
-    /// <summary>Whether it holds for the requests to a host and below a path, null for those that nothing names; null where that does not tell.</summary>
+    /// <summary>
+    /// Returns whether the test matches requests for a host and path prefix, or null if they do not determine it.
+    /// </summary>
+    /// <remarks>A null host or path represents any value that no rule mentions.</remarks>
     public bool? Holds(string? host, string? path) =>
         Subject switch
         {

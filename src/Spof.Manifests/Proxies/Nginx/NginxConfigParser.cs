@@ -4,15 +4,15 @@ using Spof.Manifests.Containers;
 namespace Spof.Manifests.Proxies.Nginx;
 
 /// <summary>
-/// Reads nginx configurations: servers, locations and what they pass to. Rewrites are not followed. Location blocks that answer
-/// by themselves make no route.
+/// Reads the servers, locations and upstreams of an nginx configuration. Rewrites are not followed. A location that serves
+/// content itself produces no route.
 /// </summary>
 internal sealed partial class NginxConfigParser : IProxyConfigParser
 {
     private const int MaxIncludeDepth = 16;
     private const int MaxIncludes = 500;
 
-    /// <summary>Files that every nginx image brings and that route nothing.</summary>
+    /// <summary>The files that ship with every nginx image and contain no routes.</summary>
     private static readonly string[] StockIncludes =
     [
         "mime.types",
@@ -41,8 +41,8 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
     }
 
     /// <summary>
-    /// The main file, which includes the others. Without one of its own the image's is used; that reads all files of its folder as one
-    /// configuration, so that an upstream of one file serves the servers of another.
+    /// Returns the main file, which includes the others. If there is none, emulates the image's default file, which includes all
+    /// files as one configuration so that a server can use an upstream from another file.
     /// </summary>
     public IReadOnlyList<IncludedConfig> Configurations(IReadOnlyList<IncludedConfig> claimed)
     {
@@ -135,7 +135,7 @@ internal sealed partial class NginxConfigParser : IProxyConfigParser
         }
     }
 
-    // Only blanks of the same line before the word: over lines, each of many empty ones would be tried with all that follow.
+    // The leading whitespace must not span lines, or matching would be quadratic in the number of consecutive empty lines.
     [GeneratedRegex(@"^[^\S\n]*(server|upstream\s+\S+)\s*\{", RegexOptions.Multiline | RegexOptions.CultureInvariant)]
     private static partial Regex ServerBlock();
 

@@ -1,10 +1,10 @@
 namespace Spof.Manifests.Proxies.Nginx;
 
 /// <summary>One directive of an nginx configuration.</summary>
-/// <param name="Name">Its first word.</param>
-/// <param name="Arguments">The other words, quotes removed.</param>
-/// <param name="Block">Directives inside its braces; null for a simple directive.</param>
-/// <param name="At">Where it stands.</param>
+/// <param name="Name">The first word.</param>
+/// <param name="Arguments">The remaining words, without quotes.</param>
+/// <param name="Block">The directives inside its braces, or null for a simple directive.</param>
+/// <param name="At">The location of the directive.</param>
 internal sealed record NginxDirective(
     string Name,
     IReadOnlyList<string> Arguments,

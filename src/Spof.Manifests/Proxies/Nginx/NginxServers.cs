@@ -13,7 +13,7 @@ internal sealed class NginxServers(RouteCollector collector)
 
     public void Read(IReadOnlyList<NginxDirective> main)
     {
-        // The blocks of http { }, stream { } and files that hold only their content.
+        // Top-level directives count as http directives, because an included file can contain only the body of the http block.
         List<NginxDirective> http = [.. main, .. main.Where(d => d.Name == "http").SelectMany(d => d.Block ?? [])];
         List<NginxDirective> stream = [.. main.Where(d => d.Name == "stream").SelectMany(d => d.Block ?? [])];
         foreach (var upstream in http.Concat(stream).Where(d => d is { Name: "upstream", First: not null, Block: not null }))
@@ -97,7 +97,7 @@ internal sealed class NginxServers(RouteCollector collector)
     private NginxDirective? UpstreamOf(BackendDeclaration backend) =>
         _upstreams.Values.FirstOrDefault(u => u.Block!.Any(d => d.At == backend.At.At));
 
-    /// <summary>In "http://api:80$request_uri" the path of the request follows the port at once.</summary>
+    /// <summary>Removes a request path variable, which can directly follow the port, as in "http://api:80$request_uri".</summary>
     private static string WithoutRequestPath(string text)
     {
         foreach (var path in RequestPaths)
@@ -118,7 +118,7 @@ internal sealed class NginxServers(RouteCollector collector)
             return text;
         }
 
-        // Longer names first, so that $api does not eat the start of $api_host.
+        // Replace longer names first, so that $api does not match the start of $api_host.
         foreach (var (name, value) in set.OrderByDescending(s => s.Key.Length))
         {
             text = text.Replace("${" + name + "}", value, StringComparison.Ordinal)
@@ -128,7 +128,7 @@ internal sealed class NginxServers(RouteCollector collector)
         return text;
     }
 
-    // "http": the directives that hold for all servers of the protocol; null for a stream of bytes, which knows no requests.
+    // The http parameter holds the directives that all HTTP servers share. It is null for a stream (TCP or UDP) server.
     private sealed class Server(
         NginxServers servers,
         RouteCollector routes,
@@ -180,9 +180,9 @@ internal sealed class NginxServers(RouteCollector collector)
             }
         }
 
-        /// <summary>Adds the routes of the locations of a block; true when one of them answers by itself.</summary>
-        /// <param name="around">The block and those around it, innermost first.</param>
-        /// <param name="outer">Variables that are set so far.</param>
+        /// <summary>Adds the routes of a block's locations. Returns true if any location serves content itself.</summary>
+        /// <param name="around">The block and its enclosing blocks, innermost first.</param>
+        /// <param name="outer">The variables that the enclosing blocks set.</param>
         private bool Locations(IReadOnlyList<IReadOnlyList<NginxDirective>> around, IReadOnlyDictionary<string, string> outer)
         {
             var answersItself = false;
@@ -265,7 +265,9 @@ internal sealed class NginxServers(RouteCollector collector)
             }
         }
 
-        /// <summary>An address with a path takes the place of the location; else a <c>rewrite</c> may.</summary>
+        /// <summary>
+        /// Returns the path that replaces the location prefix, from the pass address or else from a <c>rewrite</c>.
+        /// </summary>
         private static string? SentPath(NginxDirective pass, IReadOnlyList<NginxDirective> block)
         {
             var address = pass.Arguments.Count > 0 ? pass.Arguments[0] : "";
@@ -278,7 +280,7 @@ internal sealed class NginxServers(RouteCollector collector)
             );
         }
 
-        /// <summary>The pass directive of a block, also inside an <c>if</c> or <c>limit_except</c>.</summary>
+        /// <summary>Returns the pass directive of a block, including one inside <c>if</c> or <c>limit_except</c>.</summary>
         private static NginxDirective? Pass(IReadOnlyList<NginxDirective> block) =>
             block.FirstOrDefault(d => Passes.Contains(d.Name))
             ?? block

@@ -101,7 +101,7 @@ internal static class NginxSyntax
             }
         }
 
-        /// <summary>Moves to the next token; false at the end.</summary>
+        /// <summary>Skips whitespace and comments. Returns false at the end of the text.</summary>
         private bool Skip()
         {
             while (_at < text.Length)
@@ -151,7 +151,7 @@ internal static class NginxSyntax
             var start = _at;
             while (_at < text.Length && !char.IsWhiteSpace(text[_at]) && text[_at] is not (';' or '}'))
             {
-                // A brace after a dollar sign belongs to a variable, any other one opens a block.
+                // A brace after a dollar sign belongs to a variable; any other brace opens a block.
                 if (text[_at] == '{' && text[_at - 1] != '$')
                 {
                     break;
@@ -168,7 +168,9 @@ internal static class NginxSyntax
             return text[start.._at];
         }
 
-        /// <summary>Moves to the last character of the name in braces; its closing brace is taken with it when it is there.</summary>
+        /// <summary>
+        /// Moves to the closing brace of a variable name, or to the name's last character if the brace is missing.
+        /// </summary>
         private void SkipVariableName()
         {
             while (

@@ -1,6 +1,6 @@
 namespace Spof.Manifests.Proxies.PgBouncer;
 
-/// <summary>Reads the hosts of the section <c>databases</c> of PgBouncer.</summary>
+/// <summary>Reads the hosts in the <c>[databases]</c> section of a PgBouncer configuration.</summary>
 internal sealed class PgBouncerConfigParser : IProxyConfigParser
 {
     private const int DefaultPort = 6432;
@@ -43,10 +43,15 @@ internal sealed class PgBouncerConfigParser : IProxyConfigParser
         var backends = databases
             .SelectMany(d => d.Hosts.Split(',').Select(host => collector.Backend(host, isBackup: false, d.At)))
             .ToList();
-        var reason =
-            databases.Count != 1 ? "it is unknown which of its databases a client uses"
-            : backends.Contains(null) ? "the host cannot be read"
-            : null;
+        string? reason = null;
+        if (databases.Count != 1)
+        {
+            reason = "it is unknown which of its databases a client uses";
+        }
+        else if (backends.Contains(null))
+        {
+            reason = "the host cannot be read";
+        }
         collector.AddRoute(
             port,
             null,

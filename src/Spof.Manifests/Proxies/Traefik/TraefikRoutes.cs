@@ -3,7 +3,7 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Proxies.Traefik;
 
-/// <summary>The routers of one Traefik (versions 2 and 3): those of its YAML files, and those in the labels of the containers beside it.</summary>
+/// <summary>Reads the routers of a Traefik 2 or 3 instance from its YAML files and the labels of other containers.</summary>
 internal sealed class TraefikRoutes
 {
     private const string LabelStart = "traefik.";
@@ -22,7 +22,7 @@ internal sealed class TraefikRoutes
         );
     }
 
-    /// <summary>Null where no router is found.</summary>
+    /// <summary>Returns the routes of a Traefik container, or null if no router is found.</summary>
     public static ProxyRoutes? Read(ContainerView proxy, IEnumerable<ContainerView> neighbours, Action<string, string> onRead)
     {
         var reader = new TraefikRoutes(proxy);
@@ -66,7 +66,11 @@ internal sealed class TraefikRoutes
         }
     }
 
-    /// <summary>A container is a server of each service that its labels name, or else of one of its own; its routers mean that one.</summary>
+    /// <summary>Adds the settings from a container's labels.</summary>
+    /// <remarks>
+    /// The container becomes a server of each service that its labels name, or of an implicit service if they name none. Its
+    /// routers default to the first of these services.
+    /// </remarks>
     private void IncludeLabels(ContainerView container)
     {
         var own = new TraefikSettings(_settings.At);
@@ -132,11 +136,7 @@ internal sealed class TraefikRoutes
                 .FirstOrDefault(p => path?.StartsWith(p, StringComparison.Ordinal) == true);
             var service = Named(router["service"]);
             var main = Named(service?["failover.service"]);
-            TraefikSettings?[] parts =
-                main is not null ? [main, Named(service!["failover.fallback"])]
-                : service?["weighted"] is { } weighted
-                    ? [.. weighted.PartsOf("services").Values.Where(s => s["weight"]?.Text != "0").Select(s => Named(s["name"]))]
-                : [Named(service?["mirroring.service"]) ?? service];
+            var parts = GetTargetServices(service, main);
             var backends = parts
                 .SelectMany(part =>
                     (part?.PartsOf("loadBalancer.servers").Values.AsEnumerable() ?? [])
@@ -154,6 +154,13 @@ internal sealed class TraefikRoutes
                 backends.Contains(null) || backends.Count == 0
                     ? "some servers of its service are not in the scanned files"
                     : null;
+            var sentPath = stripped is null ? null : "/" + path![stripped.Length..].TrimStart('/');
+            Weakness? weakness = null;
+            if (reason is null)
+            {
+                TraefikSettings[] primaryServices = main is null ? [.. parts.OfType<TraefikSettings>()] : [main];
+                weakness = FailoverOf(service!, primaryServices, steps.Exists(s => s["retry"] is not null));
+            }
             _collector.AddRoute(
                 port,
                 Matched(rule, "Host"),
@@ -162,21 +169,36 @@ internal sealed class TraefikRoutes
                 reason,
                 router.At,
                 $"router {name}",
-                sentPath: stripped is null ? null : "/" + path![stripped.Length..].TrimStart('/'),
-                weakness: reason is null
-                    ? FailoverOf(
-                        service!,
-                        main is null ? [.. parts.OfType<TraefikSettings>()] : [main],
-                        steps.Exists(s => s["retry"] is not null)
-                    )
-                    : null
+                sentPath: sentPath,
+                weakness: weakness
             );
         }
 
+        TraefikSettings?[] GetTargetServices(TraefikSettings? service, TraefikSettings? primary)
+        {
+            if (primary is not null)
+            {
+                return [primary, Named(service!["failover.fallback"])];
+            }
+
+            if (service?["weighted"] is { } weighted)
+            {
+                return
+                [
+                    .. weighted.PartsOf("services").Values.Where(s => s["weight"]?.Text != "0").Select(s => Named(s["name"])),
+                ];
+            }
+
+            return [Named(service?["mirroring.service"]) ?? service];
+        }
         TraefikSettings? Named(TraefikSettings? name) => services.GetValueOrDefault(name?.Names.FirstOrDefault() ?? "");
     }
 
-    /// <summary>A weighted service learns of its parts only where it has a check of its own. A container that has ended, or fails its own check, is taken out by the engine.</summary>
+    /// <summary>Returns the failover weakness of a service, or null if it has none.</summary>
+    /// <remarks>
+    /// A weighted service detects failed child services only if it has its own health check. The Docker provider removes a
+    /// container that has exited or fails its container health check.
+    /// </remarks>
     private static Weakness? FailoverOf(TraefikSettings service, TraefikSettings[] parts, bool retries)
     {
         var isBlind =
@@ -192,14 +214,22 @@ internal sealed class TraefikRoutes
             || service["loadBalancer.passiveHealthCheck"] is not null
             || servers.Any(s => s["container"] is not null)
             || (service["failover"] is null && parts.Sum(p => p.PartsOf("loadBalancer.servers").Count) == 1);
-        return (!isBlind && parts.All(p => p["loadBalancer.healthCheck"] is not null))
+        if (
+            (!isBlind && parts.All(p => p["loadBalancer.healthCheck"] is not null))
             || (servers.Count > 0 && servers.All(s => s["checked"] is not null))
-                ? null
-            : passesOverRefusal ? BackendFailover.Partial("Traefik", noticesFrozen: false, noticesErrors: false, fix)
+        )
+        {
+            return null;
+        }
+
+        return passesOverRefusal
+            ? BackendFailover.Partial("Traefik", noticesFrozen: false, noticesErrors: false, fix)
             : BackendFailover.None("Traefik", fix);
     }
 
-    /// <summary>The argument of a matcher that the rule has once, and does not negate.</summary>
+    /// <summary>
+    /// Returns the argument of a matcher that occurs exactly once in a rule and is not negated; otherwise, null.
+    /// </summary>
     private static string? Matched(string rule, string matcher) =>
         rule.Split(matcher + "(") is [not [.., '!'], var rest]
         && rest.Split('`', '"') is ["", var argument, ..]

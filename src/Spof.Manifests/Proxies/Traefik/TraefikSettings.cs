@@ -1,21 +1,21 @@
 namespace Spof.Manifests.Proxies.Traefik;
 
-/// <summary>Settings of Traefik as one tree whose keys have no case, from files, arguments and labels alike.</summary>
-/// <param name="at">Where it is first named.</param>
+/// <summary>Represents a node in the case-insensitive tree of Traefik settings from files, arguments and labels.</summary>
+/// <param name="at">The location at which the node first appears.</param>
 internal sealed class TraefikSettings(SourcePosition at)
 {
     public SourcePosition At { get; } = at;
 
     public string? Text { get; private set; }
 
-    /// <summary>The items of a list have their number as key.</summary>
+    /// <summary>Gets the child nodes by key. List items use their index as the key.</summary>
     public Dictionary<string, TraefikSettings> Parts { get; } = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Names from a list, or from a text with commas, each without the provider behind its <c>@</c>.</summary>
+    /// <summary>Gets the names in a list or comma-separated value, without their <c>@provider</c> suffix.</summary>
     public IEnumerable<string> Names =>
         (Text?.Split(',') ?? Parts.Values.Select(p => p.Text ?? "")).Select(name => name.Split('@')[0].Trim());
 
-    /// <summary>What stands at a path with dots; null where nothing does.</summary>
+    /// <summary>Gets the node at a dotted path, or null if there is none.</summary>
     public TraefikSettings? this[string path] =>
         path.Split('.').Aggregate((TraefikSettings?)this, (node, key) => node?.Parts.GetValueOrDefault(key));
 

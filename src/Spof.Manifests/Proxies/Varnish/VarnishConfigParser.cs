@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Manifests.Proxies.Varnish;
 
-/// <summary>Reads the backends of a VCL program and the director that chooses among them. Conditions on the request are not evaluated.</summary>
+/// <summary>Reads the backends and the director of a Varnish VCL program. Request conditions are not evaluated.</summary>
 internal sealed partial class VarnishConfigParser : IProxyConfigParser
 {
     public string Format => "varnish";
@@ -48,10 +48,15 @@ internal sealed partial class VarnishConfigParser : IProxyConfigParser
             )
             .ToList();
         var isProbed = after["probe"].Contains("default") || members.SkipLast(isFallback ? 1 : 0).All(m => m.Contains(".probe"));
-        var reason =
-            backends.Contains(null) ? "the address of a backend cannot be read"
-            : after["backend"].Count() > members.Count && chosen.Length > 0 ? "the VCL program selects a backend per request"
-            : null;
+        string? reason = null;
+        if (backends.Contains(null))
+        {
+            reason = "the address of a backend cannot be read";
+        }
+        else if (after["backend"].Count() > members.Count && chosen.Length > 0)
+        {
+            reason = "the VCL program selects a backend per request";
+        }
         collector.AddRoute(
             null,
             null,

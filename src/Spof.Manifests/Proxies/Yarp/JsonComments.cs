@@ -2,14 +2,13 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Manifests.Proxies.Yarp;
 
-/// <summary>Blanks out comments of a JSON text, so that positions stay as they are.</summary>
+/// <summary>Replaces the comments in JSON text with spaces, so that positions are preserved.</summary>
 internal static partial class JsonComments
 {
     public static string Blank(string text) =>
-        TextOrComment()
-            .Replace(text, found =>
-                found.ValueSpan[0] == '"' ? found.Value : string.Concat(found.Value.Select(c => c is '\n' or '\r' ? c : ' '))
-            );
+        TextOrComment().Replace(text, match => match.ValueSpan[0] == '"' ? match.Value : BlankOut(match.Value));
+
+    private static string BlankOut(string comment) => string.Concat(comment.Select(c => c is '\n' or '\r' ? c : ' '));
 
     [GeneratedRegex("""(?:"(?>[^"\\]+|\\.)*"?)|//[^\n]*|/\*.*?(?:\*/|\z)""", RegexOptions.Singleline)]
     private static partial Regex TextOrComment();

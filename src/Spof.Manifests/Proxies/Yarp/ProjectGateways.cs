@@ -4,8 +4,8 @@ using Spof.Manifests.Scanning;
 namespace Spof.Manifests.Proxies.Yarp;
 
 /// <summary>
-/// Finds the YARP gateways among the workloads: those whose image has the name of a project that holds routes in its settings,
-/// without regard to case and punctuation.
+/// Finds the workloads that are YARP gateways. A workload is one if its image is named after a project whose settings contain
+/// routes, ignoring case and punctuation.
 /// </summary>
 internal sealed class ProjectGateways
 {
@@ -38,16 +38,17 @@ internal sealed class ProjectGateways
             .ToLookup(n => n.Name, n => n.Folder, StringComparer.Ordinal);
     }
 
-    /// <summary>Null for what is no gateway; an image that names several projects means none.</summary>
-    public ProxyRoutes? Read(ContainerView container) =>
-        _foldersByName.Count > 0
-        && _foldersByName[Normalise(container.ImageName)].ToList() is [var folder]
-        && YarpProject.Read(folder, _parser!, container.Scope, container.WorkloadId, container.Variable, _reading) is { } found
-            ? found with
-            {
-                Routes = [.. found.Routes.Select(ByImageName)],
-            }
-            : null;
+    /// <summary>Returns the routes of a gateway container, or null unless its image name matches exactly one project.</summary>
+    public ProxyRoutes? Read(ContainerView container)
+    {
+        if (_foldersByName.Count == 0 || _foldersByName[Normalise(container.ImageName)].ToList() is not [var folder])
+        {
+            return null;
+        }
+
+        var routes = YarpProject.Read(folder, _parser!, container.Scope, container.WorkloadId, container.Variable, _reading);
+        return routes is null ? null : routes with { Routes = [.. routes.Routes.Select(ByImageName)] };
+    }
 
     private static RouteDeclaration ByImageName(RouteDeclaration route) =>
         route with

@@ -2,7 +2,7 @@ using Spof.Manifests.EnvFiles;
 
 namespace Spof.Manifests.Proxies.Yarp;
 
-/// <summary>The destination addresses and health checks of a settings file under the names of the environment variables that would set them.</summary>
+/// <summary>Converts YARP destination addresses and health check settings to the equivalent environment variables.</summary>
 internal static class YarpAddresses
 {
     public static ImmutableDictionary<string, Variable> AsVariables(string path, string text)

@@ -20,7 +20,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
     public ProxyRoutes Parse(ProxyConfigSource source)
     {
         var collector = new RouteCollector(source);
-        // Configuration files of .NET may hold comments, which YAML does not know.
+        // .NET configuration files can contain comments, which the YAML parser does not accept.
         var yaml = YamlReader.Read(source.Origin.Path, JsonComments.Blank(source.Text));
         foreach (var error in yaml.Errors)
         {
@@ -90,14 +90,22 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             Is("true", "HealthCheck", "Active", "Enabled"),
             Is("true", "HealthCheck", "Passive", "Enabled")
         );
-        return !isActive && !isPassive ? BackendFailover.None("YARP", fix)
-            : Is("true", "SessionAffinity", "Enabled") && Is("Return503Error", "SessionAffinity", "FailurePolicy")
-                ? new(
-                    WeaknessKind.NoFailover,
-                    "YARP returns 503 to all clients whose session is bound to the failed backend.",
-                    new("Set 'SessionAffinity:FailurePolicy' to 'Redistribute', and keep sessions in a shared store.")
-                )
-            : isActive ? null
+        if (!isActive && !isPassive)
+        {
+            return BackendFailover.None("YARP", fix);
+        }
+
+        if (Is("true", "SessionAffinity", "Enabled") && Is("Return503Error", "SessionAffinity", "FailurePolicy"))
+        {
+            return new(
+                WeaknessKind.NoFailover,
+                "YARP returns 503 to all clients whose session is bound to the failed backend.",
+                new("Set 'SessionAffinity:FailurePolicy' to 'Redistribute', and keep sessions in a shared store.")
+            );
+        }
+
+        return isActive
+            ? null
             : BackendFailover.Partial("YARP", client.TimeoutSeconds <= BackendFailover.Patience, noticesErrors: false, fix);
 
         bool Is(string value, params string[] path) =>
@@ -135,25 +143,28 @@ internal sealed class YarpConfigParser : IProxyConfigParser
         return null;
     }
 
-    /// <summary>One attempt, given up after the time of the route, else after the activity timeout of its cluster: 100 s where nothing is said.</summary>
+    /// <summary>Reads the route's timeout, or else the cluster's activity timeout (default 100 s). YARP does not retry.</summary>
     private static Resilience ClientOf(YamlNode route, YamlNode cluster, RouteCollector collector)
     {
         const double DefaultSeconds = 100;
-        var (name, stated) = Key(route, "Timeout") is { } own
-            ? ("Timeout", own)
-            : ("ActivityTimeout", Key(cluster, "HttpRequest") is { } request ? Key(request, "ActivityTimeout") : null);
-        return Forwarding.ResilienceOfProxy(
-            stated is null ? DefaultSeconds
-                : TimeSpan.TryParse(stated.Text, CultureInfo.InvariantCulture, out var time) ? time.TotalSeconds
-                : null,
-            1,
-            stated is null ? "YARP ActivityTimeout" : null,
-            stated is null
-                ? []
-                : [Forwarding.At(collector.Source.Origin.Within(stated.Line, stated.Column), $"{name} {stated.Text}")]
-        );
+        var (name, timeout) = ("Timeout", Key(route, "Timeout"));
+        if (timeout is null)
+        {
+            name = "ActivityTimeout";
+            timeout = Key(cluster, "HttpRequest") is { } request ? Key(request, "ActivityTimeout") : null;
+        }
+
+        if (timeout is null)
+        {
+            return Forwarding.ResilienceOfProxy(DefaultSeconds, 1, "YARP ActivityTimeout", []);
+        }
+
+        double? seconds = TimeSpan.TryParse(timeout.Text, CultureInfo.InvariantCulture, out var time) ? time.TotalSeconds : null;
+        var evidence = Forwarding.At(collector.Source.Origin.Within(timeout.Line, timeout.Column), $"{name} {timeout.Text}");
+        return Forwarding.ResilienceOfProxy(seconds, 1, null, [evidence]);
     }
 
+    /// <summary>Adds the destinations of a cluster. Returns the reason if any cannot be read; otherwise, null.</summary>
     private static string? Destinations(
         YamlNode cluster,
         string prefix,
@@ -181,7 +192,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
         return reason ?? (backends.Count == 0 ? "the cluster has no destination in the file" : null);
     }
 
-    /// <summary>Configuration keys are compared without case.</summary>
+    /// <summary>Returns the child with the specified key, ignoring case as .NET configuration does.</summary>
     private static YamlNode? Key(YamlNode node, string key)
     {
         foreach (var entry in node.Entries)

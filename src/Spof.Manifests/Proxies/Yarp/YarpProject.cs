@@ -4,16 +4,16 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Proxies.Yarp;
 
-/// <summary>A YARP gateway keeps its routes in the appsettings of its project.</summary>
+/// <summary>Reads the routes of a YARP gateway from the appsettings files of its project.</summary>
 internal static class YarpProject
 {
-    /// <param name="folder">Folder of the project.</param>
-    /// <param name="parser">The parser.</param>
-    /// <param name="scope">Namespace or Compose project of the workload.</param>
-    /// <param name="workloadId">Workload that runs the project.</param>
-    /// <param name="variables">Environment of its container.</param>
-    /// <param name="reading">The scan; the settings become an input.</param>
-    /// <returns>Null when the project has no routes in its settings.</returns>
+    /// <param name="folder">The folder of the project.</param>
+    /// <param name="parser">The YARP configuration parser.</param>
+    /// <param name="scope">The namespace or Compose project of the workload.</param>
+    /// <param name="workloadId">The workload that runs the project.</param>
+    /// <param name="variables">A function that looks up an environment variable of the container.</param>
+    /// <param name="reading">The current scan, which records the settings file as an input.</param>
+    /// <returns>The routes, or null if the project's settings contain none.</returns>
     public static ProxyRoutes? Read(
         string folder,
         YarpConfigParser parser,
@@ -39,7 +39,7 @@ internal static class YarpProject
         );
     }
 
-    /// <summary>Addresses that the appsettings of the container's environment set, as variables that would set them.</summary>
+    /// <summary>Reads the overrides in <c>appsettings.{Environment}.json</c> as the equivalent environment variables.</summary>
     private static IReadOnlyDictionary<string, Variable> Overlay(
         string folder,
         YarpConfigParser parser,

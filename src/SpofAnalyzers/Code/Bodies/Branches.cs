@@ -1,9 +1,11 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Which of two places of one function run together.</summary>
+/// <summary>Analyzes the branches of a function syntactically.</summary>
 internal static class Branches
 {
-    /// <summary>True when a branch lets at most one of the two run: two arms, or a guard that returns before the second.</summary>
+    /// <summary>
+    /// Returns true if two nodes are in different arms of a branch, or the first is in a guard clause that exits.
+    /// </summary>
     public static bool Exclude(SyntaxNode first, SyntaxNode second)
     {
         if (first.SyntaxTree != second.SyntaxTree)
@@ -32,7 +34,7 @@ internal static class Branches
         };
     }
 
-    /// <summary>True when it depends on a condition of its function whether the place runs.</summary>
+    /// <summary>Returns true if a node runs only under some condition within its function.</summary>
     public static bool IsConditional(SyntaxNode node)
     {
         for (
@@ -43,11 +45,13 @@ internal static class Branches
             at = parent
         )
         {
-            if (
-                parent is IfStatementSyntax choice ? at != choice.Condition
-                : parent is ConditionalExpressionSyntax conditional ? at != conditional.Condition
-                : parent is SwitchSectionSyntax or SwitchExpressionArmSyntax or CatchClauseSyntax
-            )
+            var isInBranch = parent switch
+            {
+                IfStatementSyntax ifStatement => at != ifStatement.Condition,
+                ConditionalExpressionSyntax conditional => at != conditional.Condition,
+                _ => parent is SwitchSectionSyntax or SwitchExpressionArmSyntax or CatchClauseSyntax,
+            };
+            if (isInBranch)
             {
                 return true;
             }

@@ -1,6 +1,8 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Proves that code runs in development only: the arm of an environment check, a block under <c>#if DEBUG</c>, or what only design tools call.</summary>
+/// <summary>
+/// Detects code that runs only in development: after an environment check, in <c>#if DEBUG</c>, or at design time.
+/// </summary>
 internal static class DevelopmentOnly
 {
     private static readonly HashSet<string> Environments = new(
@@ -8,7 +10,7 @@ internal static class DevelopmentOnly
         StringComparer.OrdinalIgnoreCase
     );
 
-    /// <summary>True when every way to the operation needs a development environment.</summary>
+    /// <summary>Returns true if an operation can run only in a development environment.</summary>
     public static bool Covers(IOperation operation)
     {
         for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)
@@ -27,7 +29,7 @@ internal static class DevelopmentOnly
         return IsUnderDebugDirective(operation.Syntax) || IsDesignTime(operation);
     }
 
-    /// <summary>The choice whose arm for development holds the operation; null where another thing keeps it there, or nothing.</summary>
+    /// <summary>Returns the conditional whose development-only arm contains an operation, or null if there is none.</summary>
     public static IConditionalOperation? Choice(IOperation operation)
     {
         for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)
@@ -46,7 +48,9 @@ internal static class DevelopmentOnly
         && IsTrueInDevelopmentOnly(conditional.Condition) is { } isDevelopment
         && isDevelopment == (arm == conditional.WhenTrue);
 
-    /// <summary>True when the condition holds in development only, false when it holds everywhere else only, null when neither.</summary>
+    /// <summary>
+    /// Returns true if a condition holds only in development, false if it fails only in development, else null.
+    /// </summary>
     public static bool? IsTrueInDevelopmentOnly(IOperation condition)
     {
         switch (condition)
@@ -56,7 +60,7 @@ internal static class DevelopmentOnly
             case IUnaryOperation { OperatorKind: UnaryOperatorKind.Not } not:
                 return !IsTrueInDevelopmentOnly(not.Operand);
             case IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } and:
-                // "development and x" is development only; "not development and x" says nothing about the other arm.
+                // "development && x" holds only in development, but "!development && x" implies nothing about the else arm.
                 return IsTrueInDevelopmentOnly(and.LeftOperand) == true || IsTrueInDevelopmentOnly(and.RightOperand) == true
                     ? true
                     : null;
@@ -110,7 +114,7 @@ internal static class DevelopmentOnly
         }
     }
 
-    /// <summary><c>env.EnvironmentName == "Development"</c>.</summary>
+    /// <summary>Returns true for the operands of a comparison such as <c>env.EnvironmentName == "Development"</c>.</summary>
     private static bool ComparesEnvironment(IOperation environment, IOperation name)
     {
         var isEnvironment =
@@ -124,7 +128,7 @@ internal static class DevelopmentOnly
         return isEnvironment && name.ConstantValue is { HasValue: true, Value: string text } && Environments.Contains(text);
     }
 
-    /// <summary><c>if (!env.IsDevelopment()) return;</c> before the statement.</summary>
+    /// <summary>Returns true if a guard such as <c>if (!env.IsDevelopment()) return;</c> precedes the statement.</summary>
     private static bool FollowsReturnOutsideOfDevelopment(IBlockOperation block, IOperation statement)
     {
         foreach (var before in block.Operations)
@@ -150,7 +154,7 @@ internal static class DevelopmentOnly
         return false;
     }
 
-    /// <summary>True inside of <c>#if DEBUG</c> … <c>#endif</c> or its <c>#else</c> counterpart <c>#if !DEBUG … #else</c>.</summary>
+    /// <summary>Returns true if a node is inside <c>#if DEBUG</c>, or in the <c>#else</c> branch of <c>#if !DEBUG</c>.</summary>
     public static bool IsUnderDebugDirective(SyntaxNode node)
     {
         var root = node.SyntaxTree.GetRoot();
@@ -197,7 +201,8 @@ internal static class DevelopmentOnly
             _ => false,
         };
 
-    /// <summary>True in a factory that only the EF Core tools call, and in migrations. An interface that is not at hand is read as the base class.</summary>
+    /// <summary>Returns true in an EF Core design-time factory, design-time service or migration.</summary>
+    /// <remarks>The base type is checked too, because Roslyn treats an unresolved interface as the base class.</remarks>
     private static bool IsDesignTime(IOperation operation) =>
         operation.Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>() is { BaseList: not null }
         && operation.EnclosingSymbol()?.ContainingType is { } type

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Operations of what the context has the source of: methods, delegates, initializers.</summary>
+/// <summary>Provides the operations of methods, delegates and initializers whose source code is available.</summary>
 internal sealed class SourceBodies
 {
     private readonly FactContext _context;
@@ -9,10 +9,8 @@ internal sealed class SourceBodies
 
     public static SourceBodies BodiesInCompilation(FactContext context) => context.GetOrCreate(c => new SourceBodies(c));
 
-    /// <summary>
-    /// The operation at a node, of an expression in parentheses or with <c>!</c> that of the expression itself; null when the node has none or
-    /// its file is not among the sources of the context.
-    /// </summary>
+    /// <summary>Returns the operation of a node, skipping parentheses and the null-forgiving operator.</summary>
+    /// <returns>Null if the node has no operation or its file is not part of the related compilations.</returns>
     public IOperation? At(SyntaxNode node, CancellationToken cancellationToken)
     {
         while (true)
@@ -33,7 +31,7 @@ internal sealed class SourceBodies
         }
     }
 
-    /// <summary>Body of a method or local function; null for metadata and abstract methods.</summary>
+    /// <summary>Returns the body of a method or local function; null for metadata and abstract methods.</summary>
     public IOperation? BodyOfMethod(IMethodSymbol method, CancellationToken cancellationToken)
     {
         foreach (var reference in (method.ReducedFrom ?? method).OriginalDefinition.DeclaringSyntaxReferences)
@@ -55,7 +53,7 @@ internal sealed class SourceBodies
         return null;
     }
 
-    /// <summary>Body of the function that a delegate value names (lambda, method group); null when it is not visible.</summary>
+    /// <summary>Returns the body of the lambda or method group that a delegate refers to; null if it is not available.</summary>
     public IOperation? OfDelegate(IOperation value, CancellationToken cancellationToken) =>
         value.Core() switch
         {
@@ -69,7 +67,7 @@ internal sealed class SourceBodies
             _ => null,
         };
 
-    /// <summary>Value that a local, field or property is declared with; null when it has none in source.</summary>
+    /// <summary>Returns the initializer of a local, field or property; null if it has none in source.</summary>
     public IOperation? Initializer(ISymbol symbol, CancellationToken cancellationToken)
     {
         foreach (var reference in symbol.DeclaringSyntaxReferences)
@@ -89,7 +87,7 @@ internal sealed class SourceBodies
         return null;
     }
 
-    /// <summary>Values assigned to a field or property inside its own type, apart from the initializer.</summary>
+    /// <summary>Returns the values assigned to a field or property inside its own type, excluding the initializer.</summary>
     public IEnumerable<IOperation> Assignments(ISymbol member, CancellationToken cancellationToken)
     {
         foreach (var reference in member.ContainingType.DeclaringSyntaxReferences)
@@ -122,7 +120,9 @@ internal sealed class SourceBodies
         }
     }
 
-    /// <summary>The method or local function that holds the operation; null inside a lambda, whose caller is not known.</summary>
+    /// <summary>
+    /// Returns the method or local function that contains an operation; null in a lambda, whose caller is unknown.
+    /// </summary>
     public IMethodSymbol? EnclosingMethod(IOperation operation, CancellationToken cancellationToken)
     {
         for (var parent = operation.Parent; parent is not null; parent = parent.Parent)
@@ -140,7 +140,7 @@ internal sealed class SourceBodies
         return _context.Model(node.SyntaxTree).GetDeclaredSymbol(node, cancellationToken) as IMethodSymbol;
     }
 
-    /// <summary>What a body returns; of an expression body or lambda, the expression.</summary>
+    /// <summary>Returns the values that a body returns, including the expression of an expression body or lambda.</summary>
     public static IEnumerable<IOperation> Returned(IOperation body) =>
         body.InThisFunction().OfType<IReturnOperation>().Select(r => r.ReturnedValue).OfType<IOperation>();
 

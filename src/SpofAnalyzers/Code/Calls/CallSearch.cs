@@ -1,12 +1,10 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>
-/// Looks through the whole compilation for calls and names. For rules that have found what they are about and ask what else there is:
-/// names come from cached summaries, and only calls of the wanted name are bound.
-/// </summary>
+/// <summary>Searches the whole compilation for calls and names, for rules that need context about a candidate finding.</summary>
+/// <remarks>Files are filtered by cached summaries, and only calls with the requested name are bound.</remarks>
 internal static class CallSearch
 {
-    /// <summary>Calls of methods with that name, by file and position.</summary>
+    /// <summary>Returns the calls of methods with the specified name, ordered by file and position.</summary>
     public static IEnumerable<IInvocationOperation> CallsByName(
         string name,
         FactContext context,
@@ -30,17 +28,17 @@ internal static class CallSearch
         }
     }
 
-    /// <summary>True when some code calls a method whose name fits; nothing is bound.</summary>
+    /// <summary>Returns true if any call has a method name that matches a predicate. The check is syntactic.</summary>
     public static bool AnyName(Func<string, bool> fits, FactContext context, CancellationToken cancellationToken) =>
         context.Compilation.SyntaxTrees.Any(tree => TreeNames.NamesInFile(tree, cancellationToken).CallNames.Any(fits));
 
-    /// <summary>True when some code writes one of the names as an identifier; nothing is bound.</summary>
+    /// <summary>Returns true if any file uses one of the names as an identifier. The check is syntactic.</summary>
     public static bool Mentions(FactContext context, CancellationToken cancellationToken, params string[] names) =>
         names.Any(name =>
             context.Compilation.SyntaxTrees.Any(tree => NameMentions.MentionsOfName(name, tree, cancellationToken).Any())
         );
 
-    /// <summary>True when some file has that word, in a string too; a word is what stands between dots and other signs.</summary>
+    /// <summary>Returns true if any file contains a word, even in a string. Punctuation such as a dot separates words.</summary>
     public static bool Says(string word, FactContext context, CancellationToken cancellationToken) =>
         context.Compilation.SyntaxTrees.Any(tree =>
             TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention(word)

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>What a method does to the world, as the first word of its name says; used only where its code is out of sight.</summary>
+/// <summary>Classifies a method by the first word of its name. Use it only if the method's source is not available.</summary>
 internal static class CallVerbs
 {
     private static readonly string[] Reading =
@@ -36,7 +36,7 @@ internal static class CallVerbs
         "HashGet",
     ];
 
-    /// <summary>Reading words that are not also used for making one thing from another.</summary>
+    /// <summary>The read verbs that are not also used for in-memory conversions.</summary>
     private static readonly string[] SurelyReading =
     [
         "Find",
@@ -87,19 +87,19 @@ internal static class CallVerbs
         "Accept",
     ];
 
-    /// <summary>Brings a copy of what another store keeps.</summary>
+    /// <summary>Returns true if the name suggests that the method reads a copy of data from another store.</summary>
     public static bool Reads(string method) => StartsWithWord(method, Reading) && !Receives(method);
 
-    /// <summary>Reads even where the method is one's own.</summary>
+    /// <summary>Returns true if the name implies a read from a store, even for a method that is declared in source.</summary>
     public static bool SurelyReads(string method) => StartsWithWord(method, SurelyReading) && !Receives(method);
 
-    /// <summary>Makes a new fact that cannot be asked for again.</summary>
+    /// <summary>Returns true if the name suggests that the method creates new data that cannot be fetched again.</summary>
     public static bool Acts(string method) => StartsWithWord(method, Acting);
 
-    /// <summary>Takes a message that is gone afterwards.</summary>
+    /// <summary>Returns true if the name suggests that the method removes a message from a queue.</summary>
     public static bool Receives(string method) => StartsWithWord(method, Receiving);
 
-    /// <summary>True when one of the words stands at the start of the name, as a word of its own.</summary>
+    /// <summary>Returns true if a PascalCase name starts with one of the words, as a whole word.</summary>
     public static bool StartsWithWord(string method, string[] words) =>
         Array.Exists(words, w =>
             method.StartsWith(w, StringComparison.Ordinal) && (method.Length == w.Length || !char.IsLower(method[w.Length]))

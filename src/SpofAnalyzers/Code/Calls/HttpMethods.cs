@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>The methods of <c>HttpClient</c> that send a request.</summary>
+/// <summary>Recognizes the methods of <c>HttpClient</c> that send a request.</summary>
 internal static class HttpMethods
 {
     public const string HttpClient = "System.Net.Http.HttpClient";
@@ -29,7 +29,7 @@ internal static class HttpMethods
         "DeleteFromJsonAsync",
     };
 
-    /// <summary>Names of all of them.</summary>
+    /// <summary>The names of all methods that send a request.</summary>
     public static IReadOnlyList<string> Names { get; } = [.. Safe, .. Unsafe, "SendAsync", "Send"];
 
     public static bool Sends(string method) =>
@@ -37,12 +37,12 @@ internal static class HttpMethods
 
     public static bool IsSafe(string method) => Safe.Contains(method);
 
-    /// <summary>True for names that hardly anything but an HTTP client has.</summary>
+    /// <summary>Returns true for a method name that types other than HTTP clients rarely use.</summary>
     public static bool IsSpecific(string method) =>
         Sends(method)
         && method is not ("GetAsync" or "PostAsync" or "PutAsync" or "PatchAsync" or "DeleteAsync" or "SendAsync" or "Send");
 
-    /// <summary>True when the method is one of an HTTP client and sends.</summary>
+    /// <summary>Returns true if a call sends a request through an <c>HttpClient</c>.</summary>
     public static bool IsCall(IInvocationOperation invocation, FactContext context)
     {
         var method = invocation.TargetMethod;
@@ -54,7 +54,7 @@ internal static class HttpMethods
             );
     }
 
-    /// <summary>True unless the request is known to be a GET, HEAD or OPTIONS.</summary>
+    /// <summary>Returns true unless the request is known to be a GET, HEAD or OPTIONS request.</summary>
     public static bool IsUnsafe(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var name = call.TargetMethod.Name;
@@ -69,7 +69,7 @@ internal static class HttpMethods
             );
     }
 
-    /// <summary>The argument that carries the address; null when the call has none.</summary>
+    /// <summary>Returns the request URI of a call or of its request message; null if there is none.</summary>
     public static IOperation? RequestUri(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (call.Arguments.Argument("requestUri") is { } uri)
@@ -82,7 +82,7 @@ internal static class HttpMethods
             : null;
     }
 
-    /// <summary>The creation of the message that <c>SendAsync</c> sends, through one local.</summary>
+    /// <summary>Returns the creation of the message that <c>SendAsync</c> sends, directly or through one local.</summary>
     private static IObjectCreationOperation? Request(
         IInvocationOperation call,
         FactContext context,

@@ -1,9 +1,10 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Ways to look at operations that every fact needs. Parentheses and <c>!</c> leave no trace in the operations of C#.</summary>
+/// <summary>Provides common helpers for navigating operations and symbols.</summary>
+/// <remarks>C# has no operations for parentheses and the null-forgiving operator, so the helpers need not skip them.</remarks>
 internal static class OperationShapes
 {
-    /// <summary>The value without conversions.</summary>
+    /// <summary>Returns the operand inside any conversions.</summary>
     public static IOperation Unwrapped(this IOperation value)
     {
         while (value is IConversionOperation conversion)
@@ -14,7 +15,7 @@ internal static class OperationShapes
         return value;
     }
 
-    /// <summary>The value without conversions, <c>await</c> and <c>ConfigureAwait</c>.</summary>
+    /// <summary>Returns the operand inside any conversions, <c>await</c> expressions and <c>ConfigureAwait</c> calls.</summary>
     public static IOperation Core(this IOperation value)
     {
         while (true)
@@ -36,7 +37,7 @@ internal static class OperationShapes
         }
     }
 
-    /// <summary>The operation that uses the value, past conversions.</summary>
+    /// <summary>Returns the operation that consumes a value: its nearest ancestor that is not a conversion.</summary>
     public static IOperation? User(this IOperation value)
     {
         var user = value.Parent;
@@ -48,7 +49,7 @@ internal static class OperationShapes
         return user;
     }
 
-    /// <summary>The outermost operation of the member (or of the top-level statements) that holds this one.</summary>
+    /// <summary>Returns the outermost operation of the member or top-level statements that contain an operation.</summary>
     public static IOperation Root(this IOperation operation)
     {
         while (operation.Parent is { } parent)
@@ -59,7 +60,7 @@ internal static class OperationShapes
         return operation;
     }
 
-    /// <summary>What stands around the operation, from the inside to the outside.</summary>
+    /// <summary>Returns the ancestors of an operation, innermost first.</summary>
     public static IEnumerable<IOperation> Ancestors(this IOperation operation)
     {
         for (var at = operation.Parent; at is not null; at = at.Parent)
@@ -68,17 +69,17 @@ internal static class OperationShapes
         }
     }
 
-    /// <summary>True inside of a loop of the same lambda or method.</summary>
+    /// <summary>Returns true if an operation is inside a loop of the same lambda or method.</summary>
     public static bool IsInLoop(this IOperation operation) =>
         operation.Ancestors().TakeWhile(a => a is not IAnonymousFunctionOperation).Any(a => a is ILoopOperation);
 
-    /// <summary>True for a loop that only its body ends.</summary>
+    /// <summary>Returns true for <c>while (true)</c> and for a <c>for</c> loop without a condition.</summary>
     public static bool IsEndless(this ILoopOperation loop) =>
         loop
             is IWhileLoopOperation { Condition.ConstantValue: { HasValue: true, Value: true } }
                 or IForLoopOperation { Condition: null };
 
-    /// <summary>True for a loop that waits between its rounds.</summary>
+    /// <summary>Returns true if the body of a loop calls <c>Task.Delay</c> or <c>Thread.Sleep</c>.</summary>
     public static bool Pauses(this ILoopOperation loop) =>
         loop
             .Body.InThisFunction()
@@ -89,7 +90,7 @@ internal static class OperationShapes
                         or { Name: "Sleep", ContainingType.Name: "Thread" }
             );
 
-    /// <summary>The operation and what is inside it, without the bodies of nested lambdas and local functions.</summary>
+    /// <summary>Returns an operation and its descendants, excluding nested lambdas and local functions.</summary>
     public static IEnumerable<IOperation> InThisFunction(this IOperation root)
     {
         var open = new Stack<IOperation>();
@@ -111,7 +112,7 @@ internal static class OperationShapes
     /// <summary>Returns true if the code awaits something outside of its lambdas and local functions.</summary>
     public static bool HasAwait(this IOperation code) => code.InThisFunction().Any(o => o is IAwaitOperation);
 
-    /// <summary>The method, field or property that the operation is part of.</summary>
+    /// <summary>Returns the innermost symbol that contains an operation, such as a lambda, method, field or property.</summary>
     public static ISymbol? EnclosingSymbol(this IOperation operation) =>
         operation.SemanticModel?.GetEnclosingSymbol(operation.Syntax.SpanStart);
 
@@ -139,7 +140,8 @@ internal static class OperationShapes
         return member;
     }
 
-    /// <summary>The name of the called method, or the whole creation: short enough to underline, and inside the call for a fix to find.</summary>
+    /// <summary>Returns the location of a call's method name, or of the whole syntax for any other operation.</summary>
+    /// <remarks>The name is short enough to underline, and a code fix can find the call from it.</remarks>
     public static Location NameLocation(this IOperation operation) =>
         operation.Syntax switch
         {
@@ -149,7 +151,7 @@ internal static class OperationShapes
             var syntax => syntax.GetLocation(),
         };
 
-    /// <summary>What stands before the <c>?.</c>.</summary>
+    /// <summary>Returns the operand before the <c>?.</c> operator.</summary>
     public static IOperation? Accessed(this IConditionalAccessInstanceOperation instance)
     {
         for (IOperation? at = instance.Parent, below = instance; at is not null; below = at, at = at.Parent)
@@ -163,7 +165,7 @@ internal static class OperationShapes
         return null;
     }
 
-    /// <summary>The call that the lambda is an argument of; null for one that is kept.</summary>
+    /// <summary>Returns the call to which a lambda is passed as an argument; null if it is used in another way.</summary>
     public static IInvocationOperation? ReceivingCall(this IAnonymousFunctionOperation lambda)
     {
         var argument = lambda.Parent;
@@ -175,7 +177,7 @@ internal static class OperationShapes
         return (argument as IArgumentOperation)?.Parent as IInvocationOperation;
     }
 
-    /// <summary>The argument for the parameter with that name; null when there is none or it was left out.</summary>
+    /// <summary>Returns the argument for the named parameter; null if there is no such parameter or it is omitted.</summary>
     public static IOperation? Argument(this ImmutableArray<IArgumentOperation> arguments, string parameter)
     {
         foreach (var argument in arguments)
@@ -189,7 +191,7 @@ internal static class OperationShapes
         return null;
     }
 
-    /// <summary>The object that a method works on: the instance, or the first argument of an extension method.</summary>
+    /// <summary>Returns the receiver of a call: the instance, or the first argument of an extension method.</summary>
     public static IOperation? Receiver(this IInvocationOperation invocation)
     {
         if (invocation.Instance is { } instance)
@@ -202,7 +204,10 @@ internal static class OperationShapes
             : null;
     }
 
-    /// <summary>True when the full name of the namespace is the start of a text up to that length; nothing is put together for it.</summary>
+    /// <summary>
+    /// Returns true if a namespace's full name equals the first <paramref name="length"/> characters of a name.
+    /// </summary>
+    /// <remarks>The comparison does not allocate.</remarks>
     public static bool IsNamed(this INamespaceSymbol? space, string name, int length)
     {
         while (length > 0 && space is { IsGlobalNamespace: false })
@@ -224,13 +229,13 @@ internal static class OperationShapes
         return length <= 0 && space is { IsGlobalNamespace: true };
     }
 
-    /// <summary>True for a type of that full name; compares names only.</summary>
+    /// <summary>Returns true if a top-level type has the specified full name. The assembly is not compared.</summary>
     public static bool IsCalled(this ITypeSymbol type, string fullName) =>
         fullName.EndsWith(type.Name, StringComparison.Ordinal)
         && type.ContainingType is null
         && type.ContainingNamespace.IsNamed(fullName, fullName.Length - type.Name.Length - 1);
 
-    /// <summary>True for a type in the namespace or one below it; compares names only.</summary>
+    /// <summary>Returns true if a type is in the specified top-level namespace or in one nested in it.</summary>
     public static bool IsInNamespace(this ITypeSymbol? type, string root)
     {
         var ns = type?.ContainingNamespace;
@@ -247,7 +252,7 @@ internal static class OperationShapes
         return false;
     }
 
-    /// <summary>True when the type is, derives from or implements the type with that metadata name.</summary>
+    /// <summary>Returns true if a type is, derives from or implements the type with the specified metadata name.</summary>
     public static bool IsOrInherits(this FactContext context, ITypeSymbol? type, string metadataName)
     {
         for (var current = type; current is not null; current = current.BaseType)
@@ -261,7 +266,7 @@ internal static class OperationShapes
         return type?.AllInterfaces.Any(i => context.Is(i, metadataName)) == true;
     }
 
-    /// <summary>Seconds of a <c>TimeSpan</c> built from constants, infinite ones included; null when it is not constant.</summary>
+    /// <summary>Returns the seconds of a <c>TimeSpan</c> built from constants, which may be infinite; otherwise, null.</summary>
     public static double? Seconds(this IOperation value)
     {
         if (value.Core() is IFieldReferenceOperation { Field: { Name: "InfiniteTimeSpan", ContainingType.Name: "Timeout" } })
@@ -302,13 +307,15 @@ internal static class OperationShapes
     public static int? ConstantNumber(this IOperation? value) =>
         value?.Core().ConstantValue is { HasValue: true, Value: int number } ? number : null;
 
-    /// <summary>Assignments to properties with that name inside the operation, lambdas included.</summary>
+    /// <summary>
+    /// Returns the assignments to properties with the specified name inside an operation, including its lambdas.
+    /// </summary>
     public static IEnumerable<ISimpleAssignmentOperation> AssignmentsTo(this IOperation root, string property) =>
         root.DescendantsAndSelf()
             .OfType<ISimpleAssignmentOperation>()
             .Where(a => a.Target is IPropertyReferenceOperation target && target.Property.Name == property);
 
-    /// <summary>Returns the name of the type around the operation, or "Program" for top-level code. An <c>extension</c> block has no name.</summary>
+    /// <summary>Returns the name of the containing type, skipping extension blocks, or "Program" for top-level code.</summary>
     public static string GetContainingTypeName(this IOperation operation) =>
         operation
             .Syntax.FirstAncestorOrSelf<TypeDeclarationSyntax>(type => type.Identifier.ValueText.Length > 0)

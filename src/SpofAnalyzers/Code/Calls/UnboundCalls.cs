@@ -1,14 +1,12 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>
-/// Set-up calls that bind to nothing, because the library that declares them is not at hand: what they do is as unknown as what a library
-/// without source does. Only the tool meets them, in sources whose packages were not restored.
-/// </summary>
+/// <summary>Recognizes setup calls that do not bind because their library is not available, so their effect is unknown.</summary>
+/// <remarks>Such calls occur only when the tool scans a project whose packages are not restored.</remarks>
 internal static class UnboundCalls
 {
     /// <summary>
-    /// Words in the names of calls of public libraries that do what they are named for and nothing besides: a scan without packages meets them
-    /// in every program, and they must not hide everything.
+    /// The words that identify setup methods of well-known libraries, which do only what their name says. They are common in
+    /// scans without packages, and treating them as unknown would suppress most findings.
     /// </summary>
     private static readonly string[] PublicLibraries =
     [
@@ -86,19 +84,25 @@ internal static class UnboundCalls
         "AuthenticationState",
     ];
 
-    /// <summary>The type that a call is made on whose method nothing at hand declares; null when it is bound, or called by a name that tells what it does.</summary>
-    public static ITypeSymbol? Receiver(
-        InvocationExpressionSyntax call,
-        SemanticModel model,
-        CancellationToken cancellationToken
-    ) =>
-        call.Expression is MemberAccessExpressionSyntax access
-        && !PublicLibraries.Any(w => access.Name.Identifier.ValueText.IndexOf(w, StringComparison.Ordinal) >= 0)
-        && IsUnbound(call, model, cancellationToken)
+    /// <summary>
+    /// Returns the receiver type of an unbound call; null if the call binds or belongs to a well-known library.
+    /// </summary>
+    public static ITypeSymbol? Receiver(InvocationExpressionSyntax call, SemanticModel model, CancellationToken cancellationToken)
+    {
+        if (call.Expression is not MemberAccessExpressionSyntax access)
+        {
+            return null;
+        }
+
+        var isWellKnown = PublicLibraries.Any(w => access.Name.Identifier.ValueText.IndexOf(w, StringComparison.Ordinal) >= 0);
+        return !isWellKnown && IsUnbound(call, model, cancellationToken)
             ? model.GetTypeInfo(access.Expression, cancellationToken).Type
             : null;
+    }
 
-    /// <summary>True when nothing of that name can be called here. A call that only does not fit its method has candidates.</summary>
+    /// <summary>
+    /// Returns true if no method of that name is in scope. A call that only fails overload resolution is not unbound.
+    /// </summary>
     public static bool IsUnbound(InvocationExpressionSyntax call, SemanticModel model, CancellationToken cancellationToken) =>
         model.GetSymbolInfo(call, cancellationToken) is { Symbol: null, CandidateSymbols.IsEmpty: true };
 }

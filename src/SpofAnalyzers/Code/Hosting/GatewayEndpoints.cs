@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>What a program that forwards requests with YARP answers by code of its own. Probes of its health are no such requests.</summary>
+/// <summary>Finds the endpoints that a YARP gateway handles itself instead of forwarding. Health checks are excluded.</summary>
 internal static class GatewayEndpoints
 {
-    /// <summary>Calls that map one piece of code to a path, or pages, hubs and services to theirs.</summary>
+    /// <summary>The names of the methods that map handlers, pages, hubs and gRPC services to routes.</summary>
     private static readonly HashSet<string> Mappings = new(StringComparer.Ordinal)
     {
         "MapGet",
@@ -29,7 +29,7 @@ internal static class GatewayEndpoints
             && TreeNames.NamesInFile(t, cancellationToken).Calls(Forwarding).Count > 0
         );
 
-    /// <summary>Where the first of them is mapped, or the first controller declared; null for none.</summary>
+    /// <summary>Returns the location of a gateway's first mapped endpoint or controller; null if there is none.</summary>
     public static Location? First(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken) =>
         !IsGateway(context, cancellationToken)
             ? null
@@ -42,7 +42,7 @@ internal static class GatewayEndpoints
                 .ThenBy(l => l.SourceSpan.Start)
                 .FirstOrDefault();
 
-    /// <summary>True when the code runs for requests of such an endpoint only: it stands in what is mapped, or in a controller.</summary>
+    /// <summary>Returns true if a node is inside the lambda of a mapped endpoint or inside a controller.</summary>
     public static bool Hold(SyntaxNode node, FactContext context, CancellationToken cancellationToken)
     {
         var model = context.Model(node.SyntaxTree);

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>What the path of an endpoint says about its purpose.</summary>
+/// <summary>Recognizes health check endpoints by their path.</summary>
 internal static class HealthPath
 {
     private static readonly HashSet<string> Liveness = new(StringComparer.OrdinalIgnoreCase)
@@ -26,13 +26,15 @@ internal static class HealthPath
         "heartbeat",
     };
 
-    /// <summary>True for a path that probes ask; one with a parameter belongs to the business of the service.</summary>
+    /// <summary>
+    /// Returns true for a health probe path. A path with a route parameter is treated as an application endpoint.
+    /// </summary>
     public static bool IsHealth(string path) => path.IndexOf('{') < 0 && path.IndexOf(' ') < 0 && Words(path).Any(Any.Contains);
 
-    /// <summary>True for a path whose answer decides whether an instance is restarted.</summary>
+    /// <summary>Returns true for the path of a liveness probe, which determines whether an instance is restarted.</summary>
     public static bool IsLiveness(string path) => Words(path).Any(Liveness.Contains);
 
-    /// <summary>True when a word of the file may be one of a path that probes ask.</summary>
+    /// <summary>Returns true if a file may contain a word of a health probe path.</summary>
     public static bool MayStandIn(TreeSummary file) => Any.Any(file.MayMention);
 
     private static IEnumerable<string> Words(string path) => path.Split('/', '-', '_', '.').Where(w => w.Length > 0);

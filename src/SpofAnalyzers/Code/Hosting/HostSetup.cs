@@ -1,9 +1,10 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>
-/// The methods that start-up code calls on builders and service collections. Where one of them belongs to another project or library, what
-/// it registers is out of sight; what its assembly refers to shows what it can register at all.
-/// </summary>
+/// <summary>Collects the methods that startup code calls on host builders and service collections.</summary>
+/// <remarks>
+/// The registrations of a method from another project or library are not visible. The references of its assembly limit what it
+/// can register.
+/// </remarks>
 internal sealed class HostSetup
 {
     private static readonly string[] Words =
@@ -22,7 +23,7 @@ internal sealed class HostSetup
 
     private static readonly string[] Verbs = ["Add", "Use", "Configure", "Register", "Setup", "With"];
 
-    /// <summary>What a set-up method of a library extends when it may register anything.</summary>
+    /// <summary>The receiver types through which a library's setup method can register any service.</summary>
     private static readonly string[] Hosts =
     [
         "IServiceCollection",
@@ -44,7 +45,7 @@ internal sealed class HostSetup
 
     public static HostSetup SetupInCompilation(FactContext context) => context.GetOrCreate(c => new HostSetup(c));
 
-    /// <summary>Methods that are called on a builder, each once.</summary>
+    /// <summary>Returns the distinct methods that are called on a builder or service collection.</summary>
     public IReadOnlyCollection<IMethodSymbol> Methods(CancellationToken cancellationToken)
     {
         if (Volatile.Read(ref _methods) is { } ready)
@@ -52,17 +53,17 @@ internal sealed class HostSetup
             return ready;
         }
 
-        // A lock and no lazy value: a cancelled first caller must not poison it.
+        // A lock is used instead of Lazy<T>, which would cache the cancellation of the first caller.
         lock (_gate)
         {
             return _methods ??= Find(cancellationToken);
         }
     }
 
-    /// <summary>True when a called method out of sight may configure the subject; a method of a library that is not at hand may.</summary>
-    /// <param name="libraries">Parts of the names of the libraries through which it would.</param>
-    /// <param name="names">Names that a project in source would write.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <summary>Returns true if a setup method of another assembly, or an unbound one, may configure a feature.</summary>
+    /// <param name="libraries">Substrings of the names of the assemblies that provide the feature.</param>
+    /// <param name="names">The identifiers that a source project would use to configure the feature.</param>
+    /// <param name="cancellationToken">Cancels the search.</param>
     public bool MayConfigureElsewhere(
         IReadOnlyList<string> libraries,
         IReadOnlyList<string> names,
@@ -76,7 +77,7 @@ internal sealed class HostSetup
         while (open.Count > 0)
         {
             var assembly = open.Dequeue();
-            // What a library for the subject registers when it is called directly, its method says by name.
+            // The feature's own library is skipped, because direct calls to it are recognized by their method names.
             if (!seen.Add(assembly) || IsFramework(assembly.Name) || Fits(assembly.Name))
             {
                 continue;
@@ -93,7 +94,7 @@ internal sealed class HostSetup
                 return true;
             }
 
-            // A project in source refers to every library that it may use; only other projects are worth a look.
+            // A source project references every library that it could use, so only its project references are searched.
             foreach (
                 var next in referenced.Where(r =>
                     source is null || _context.Compilation.GetMetadataReference(r) is CompilationReference

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Tells whether a project may have a hosted service at all: one is declared or registered by a name of few.</summary>
+/// <summary>Checks quickly whether a project may declare or register a hosted service.</summary>
 internal sealed class HostedServiceNames
 {
     private static readonly string[] Names =
@@ -13,7 +13,7 @@ internal sealed class HostedServiceNames
 
     private HostedServiceNames(bool areWritten) => AreWritten = areWritten;
 
-    /// <summary>False when no file of the project writes one of the names.</summary>
+    /// <summary>False if no file of the project contains an identifier that declares or registers a hosted service.</summary>
     public bool AreWritten { get; }
 
     public static HostedServiceNames NamesInCompilation(FactContext context, CancellationToken cancellationToken) =>

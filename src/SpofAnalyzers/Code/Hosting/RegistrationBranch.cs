@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Branches of start-up code that choose between registrations.</summary>
+/// <summary>Inspects the conditions under which startup code registers a service.</summary>
 internal static class RegistrationBranch
 {
-    /// <summary>True inside any branch, so that another arm may register something else.</summary>
+    /// <summary>Returns true if a node is inside any branch, so that another arm may register something else.</summary>
     public static bool IsConditional(SyntaxNode node) =>
         node.AncestorsAndSelf()
             .TakeWhile(n => n is not MemberDeclarationSyntax)
@@ -16,7 +16,8 @@ internal static class RegistrationBranch
                         or SwitchExpressionArmSyntax
             );
 
-    /// <summary>True where a flag asks for memory by name (<c>if (options.UseInMemory)</c>, <c>case StorageEngine.InMemory</c>): an option, not a decision.</summary>
+    /// <summary>Returns true if a node runs only when an in-memory option is selected.</summary>
+    /// <remarks>Examples are <c>if (options.UseInMemory)</c> and <c>case StorageEngine.InMemory</c>.</remarks>
     public static bool AsksForMemory(SyntaxNode node)
     {
         for (
@@ -45,7 +46,7 @@ internal static class RegistrationBranch
         return false;
     }
 
-    /// <summary>True in the arm that production does not take: behind <c>!env.IsProduction()</c>, or the other one of <c>env.IsProduction()</c>.</summary>
+    /// <summary>Returns true inside <c>if (!env.IsProduction())</c> or the else arm of <c>if (env.IsProduction())</c>.</summary>
     public static bool IsOutsideOfProduction(SyntaxNode node) =>
         node.Ancestors()
             .OfType<IfStatementSyntax>()

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>The namespaces whose types a place may name without writing them in full.</summary>
+/// <summary>Determines syntactically which namespaces are imported at a location.</summary>
 internal sealed class FileImports
 {
     private readonly HashSet<string> _global = new(StringComparer.Ordinal);
@@ -22,14 +22,14 @@ internal sealed class FileImports
     public static FileImports ImportsInCompilation(FactContext context) =>
         context.GetOrCreate(c => new FileImports(c.Compilation));
 
-    /// <summary>True when the namespace is imported at the place: for all files, by the file, or by being in it.</summary>
+    /// <summary>Returns true if a namespace is imported at a node by a global or local directive, or contains the node.</summary>
     public bool Contain(string imported, SyntaxNode place) => _global.Contains(imported) || Around(place).Contains(imported);
 
-    /// <summary>True when the namespace, or one below it, is imported at the place.</summary>
+    /// <summary>Returns true if a namespace, or one nested in it, is imported at a node.</summary>
     public bool ContainAnyBelow(string imported, SyntaxNode place) =>
         _global.Concat(Around(place)).Any(n => IsBelow(n, imported));
 
-    /// <summary>False when no place of the file can have imported the namespace or one below it, nor writes it in full.</summary>
+    /// <summary>Returns false if a file can neither import nor mention a namespace or one nested in it.</summary>
     public bool MayContainBelow(string imported, SyntaxTree tree, CancellationToken cancellationToken) =>
         TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention(imported) || _global.Any(n => IsBelow(n, imported));
 
@@ -69,7 +69,7 @@ internal sealed class FileImports
         }
     }
 
-    /// <summary>An alias and a <c>using static</c> import no namespace.</summary>
+    /// <summary>Adds the namespace of a directive. Aliases and <c>using static</c> do not import a namespace.</summary>
     private static void AddDirective(UsingDirectiveSyntax directive, HashSet<string> names)
     {
         if (directive is { Alias: null, Name: { } name } && !directive.StaticKeyword.IsKind(SyntaxKind.StaticKeyword))

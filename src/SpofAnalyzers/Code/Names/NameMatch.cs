@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Code;
 
 /// <summary>
-/// Decides whether code that is not bound to a symbol means a member of a library, by what it writes, what its file imports and what its
-/// project references. Whatever is known of a type or a method counts before its name.
+/// Determines whether unbound code refers to a library member, based on its names, the file's imports and the project's packages.
 /// </summary>
+/// <remarks>Any available symbol information takes precedence over names.</remarks>
 internal sealed class NameMatch
 {
     private readonly FactContext _context;
@@ -19,11 +19,12 @@ internal sealed class NameMatch
         _cancellationToken = cancellationToken;
     }
 
-    /// <summary>Null where a name proves nothing: in the compiler, which has every reference or says that one is missing.</summary>
+    /// <summary>Creates a matcher. Returns null in the compiler, where a missing reference is a build error.</summary>
     public static NameMatch? MatchInContext(FactContext context, CancellationToken cancellationToken) =>
         context.PackagesReferenced is { } packages ? new(context, packages, cancellationToken) : null;
 
-    /// <summary>True when a type that is written there is one of the namespaces: known as such, written in full, or imported and not known at all.</summary>
+    /// <summary>Returns true if a type name resolves to one of the namespaces or is qualified with one.</summary>
+    /// <remarks>An unresolved, unqualified name matches if one of the namespaces is imported.</remarks>
     public bool IsType(ExpressionSyntax written, IReadOnlyCollection<string> namespaces)
     {
         var symbol = Symbols(written).FirstOrDefault();
@@ -49,21 +50,20 @@ internal sealed class NameMatch
     public bool Imports(IReadOnlyCollection<string> namespaces, SyntaxNode place) =>
         namespaces.Any(n => _imports.Contain(n, place));
 
-    /// <summary>True when a referenced package or an import of the file names the library.</summary>
-    /// <param name="packages">Words in the ids of the packages.</param>
-    /// <param name="namespaces">Namespaces of the library alone.</param>
-    /// <param name="place">Code of the file.</param>
+    /// <summary>Returns true if the project references a library's package or the file imports one of its namespaces.</summary>
+    /// <param name="packages">Substrings of the library's package IDs.</param>
+    /// <param name="namespaces">The namespaces that are specific to the library.</param>
+    /// <param name="place">The node at which the imports are checked.</param>
     public bool Names(string[] packages, string[] namespaces, SyntaxNode place) =>
         _packages.Any(p => Array.Exists(packages, w => p.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0))
         || Array.Exists(namespaces, n => _imports.ContainAnyBelow(n, place));
 
-    /// <summary>
-    /// True when the call may be one of a method that extends or belongs to a type of that name: nothing that is known of its receiver, or of
-    /// the methods it may have meant, says otherwise.
-    /// </summary>
-    /// <param name="call">The call that is not bound.</param>
-    /// <param name="receivers">Simple names of the types that the method is called on; where there are several, a type that is written is one of them.</param>
-    /// <param name="isMeant">Tells the method from others of its name that the compilation knows.</param>
+    /// <summary>Returns true unless the receiver type or the candidate symbols of a call rule out the expected method.</summary>
+    /// <param name="call">The unbound call.</param>
+    /// <param name="receivers">
+    /// The simple names of the expected receiver types. If there are several, an unresolved receiver type must have one of them.
+    /// </param>
+    /// <param name="isMeant">Distinguishes the expected method from other candidates with the same name.</param>
     public bool MayCall(InvocationExpressionSyntax call, string[] receivers, Func<IMethodSymbol, bool> isMeant)
     {
         if (Receiver(call) is not { } on)
@@ -72,11 +72,11 @@ internal sealed class NameMatch
         }
 
         var type = HasGuessedType(on) ? null : TypeOf(on);
-        if (
+        var isCompatibleReceiver =
             receivers.Length > 1 && type is IErrorTypeSymbol { Name.Length: > 0 }
-                ? !receivers.Contains(type.Name)
-                : !Array.Exists(receivers, r => MayBe(type, r))
-        )
+                ? receivers.Contains(type.Name)
+                : Array.Exists(receivers, r => MayBe(type, r));
+        if (!isCompatibleReceiver)
         {
             return false;
         }
@@ -90,7 +90,7 @@ internal sealed class NameMatch
 
     public IOperation? Operation(SyntaxNode node) => SourceBodies.BodiesInCompilation(_context).At(node, _cancellationToken);
 
-    /// <summary>What the call is made on; null for a call of a method by its bare name.</summary>
+    /// <summary>Returns the receiver expression of a call; null if the method is called by its simple name.</summary>
     public static ExpressionSyntax? Receiver(InvocationExpressionSyntax call) =>
         call.Expression switch
         {
@@ -99,12 +99,12 @@ internal sealed class NameMatch
             _ => null,
         };
 
-    /// <summary>The first argument, or the one with that name.</summary>
+    /// <summary>Returns the argument with the specified name, else the first positional argument, else null.</summary>
     public static ExpressionSyntax? Argument(ArgumentListSyntax? arguments, string name) =>
         arguments?.Arguments.FirstOrDefault(a => a.NameColon?.Name.Identifier.ValueText == name)?.Expression
         ?? (arguments?.Arguments.FirstOrDefault() is { NameColon: null } first ? first.Expression : null);
 
-    /// <summary>True for a text or an address, and for a value of which nothing is known; not for a function or an object of another type.</summary>
+    /// <summary>Returns true for a string, a <c>Uri</c>, or a value of unknown type that is not a lambda.</summary>
     public bool MayBeText(ExpressionSyntax value) =>
         value is not AnonymousFunctionExpressionSyntax
         && (
@@ -114,7 +114,7 @@ internal sealed class NameMatch
             || type.Name == "Uri"
         );
 
-    /// <summary>True for a type of that name or derived from one, and for one that is not known or derives from what is not known.</summary>
+    /// <summary>Returns true if a type, a base type or an interface has the specified name or is unresolved.</summary>
     private static bool MayBe(ITypeSymbol? type, string name)
     {
         if (type is null or IErrorTypeSymbol or ITypeParameterSymbol or IDynamicTypeSymbol)
@@ -134,8 +134,8 @@ internal sealed class NameMatch
     }
 
     /// <summary>
-    /// Returns true for a lambda parameter of a call that does not bind. Error recovery can take its type from any overload (seen with
-    /// Roslyn 5 and <c>AddDbContext</c>).
+    /// Returns true for a lambda parameter of a call that does not bind. Error recovery can take its type from any overload
+    /// (seen with Roslyn 5 and <c>AddDbContext</c>).
     /// </summary>
     private bool HasGuessedType(ExpressionSyntax value) =>
         Symbols(value) is [IParameterSymbol { DeclaringSyntaxReferences: [var reference] }]

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Finds where files write a name. Nothing is bound: another thing of the same name is a mention too.</summary>
+/// <summary>Finds the uses of an identifier in a file. The search is syntactic, so unrelated symbols match too.</summary>
 internal static class NameMentions
 {
     public static IEnumerable<SimpleNameSyntax> MentionsOfName(string name, SyntaxTree tree, CancellationToken cancellationToken)

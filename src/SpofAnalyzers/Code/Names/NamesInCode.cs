@@ -2,7 +2,8 @@ using System.Collections.Concurrent;
 
 namespace SpofAnalyzers.Code;
 
-/// <summary>Tells whether any file of the compilation writes a name. Nothing is bound: another thing of that name counts too, so it serves to stay silent, not to report.</summary>
+/// <summary>Determines, with caching, whether any file of the compilation uses an identifier.</summary>
+/// <remarks>Unrelated symbols with the same name match too, so use the result only to suppress findings.</remarks>
 internal sealed class NamesInCode
 {
     private readonly FactContext _context;

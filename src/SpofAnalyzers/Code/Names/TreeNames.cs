@@ -3,8 +3,9 @@ using System.Runtime.CompilerServices;
 namespace SpofAnalyzers.Code;
 
 /// <summary>
-/// Names of the calls and creations of one file, found once per tree, so that facts are looked for by name before anything is bound.
+/// Indexes the calls, object creations and assignments of one file by name, so they can be found without binding.
 /// </summary>
+/// <remarks>The index is cached per syntax tree.</remarks>
 internal sealed class TreeNames
 {
     private static readonly ConditionalWeakTable<SyntaxTree, TreeNames> Cache = new();
@@ -52,35 +53,38 @@ internal sealed class TreeNames
 
     private static TreeNames Keep(SyntaxTree tree, TreeNames names) => Cache.GetValue(tree, _ => names);
 
-    /// <summary>All nodes below the root, each before its children. To walk a tree once more costs many times what this list does.</summary>
+    /// <summary>
+    /// All nodes below the root, in pre-order. Iterating this array is much faster than walking the tree again.
+    /// </summary>
     public SyntaxNode[] Nodes { get; }
 
-    /// <summary>The names of calls that write type arguments.</summary>
+    /// <summary>The method names of the calls that have explicit type arguments.</summary>
     public List<GenericNameSyntax> GenericCalls { get; } = [];
 
-    /// <summary>Names of all methods that the file calls.</summary>
+    /// <summary>The names of all methods that the file calls.</summary>
     public IEnumerable<string> CallNames => _calls.Keys;
 
-    /// <summary>The same with their calls.</summary>
+    /// <summary>The calls of the file, grouped by method name.</summary>
     public Dictionary<string, List<InvocationExpressionSyntax>> CallsByName => _calls;
 
-    /// <summary>All calls of methods, in the order in which they stand.</summary>
+    /// <summary>All method calls, in source order.</summary>
     public IEnumerable<InvocationExpressionSyntax> AllCalls =>
         _calls.Values.SelectMany(c => c).OrderBy(c => c.SpanStart).ThenByDescending(c => c.Span.Length);
 
     public IReadOnlyList<InvocationExpressionSyntax> Calls(string name) => Named(_calls, name);
 
-    /// <summary>Creations of a type by its simple name, also where the file gives it another; <c>new()</c> under the name that its declaration gives, else under "".</summary>
+    /// <summary>Returns the creations of a type by its simple name, including those through a using alias.</summary>
+    /// <remarks>A target-typed <c>new()</c> is indexed under its declared type, or under "" if that is not written.</remarks>
     public IReadOnlyList<BaseObjectCreationExpressionSyntax> Creations(string name) => Named(_creations, name);
 
-    /// <summary>Assignments to a member of that name, those in object initializers too.</summary>
+    /// <summary>Returns the assignments to members with the specified name, including those in object initializers.</summary>
     public IReadOnlyList<AssignmentExpressionSyntax> Assignments(string name) => Named(_assignments, name);
 
-    /// <summary>Most questions find nothing, and <c>[]</c> would be a new list for each.</summary>
+    /// <summary>Returns the nodes for a name. Most lookups find nothing, and <c>[]</c> would allocate a list each time.</summary>
     private static IReadOnlyList<T> Named<T>(Dictionary<string, List<T>> nodes, string name) =>
         nodes.TryGetValue(name, out var found) ? found : Array.Empty<T>();
 
-    /// <summary>Index of the first of <see cref="Nodes"/> that begins at a position of the text or behind it.</summary>
+    /// <summary>Returns the index of the first of <see cref="Nodes"/> that starts at or after a text position.</summary>
     public int IndexAt(int position)
     {
         var (low, high) = (0, Nodes.Length);
@@ -93,11 +97,11 @@ internal sealed class TreeNames
         return low;
     }
 
-    /// <summary>Where among <see cref="Nodes"/> those below a node begin, and where the first behind them stands.</summary>
+    /// <summary>Returns the range of a node's descendants in <see cref="Nodes"/>. The end is exclusive.</summary>
     public (int Start, int End) IndexesInside(SyntaxNode node) =>
         (node.Parent is null ? 0 : Array.IndexOf(Nodes, node, IndexAt(node.FullSpan.Start)) + 1, IndexAt(node.FullSpan.End));
 
-    /// <summary>Simple name of the called method, or null when a delegate is called.</summary>
+    /// <summary>Returns the simple name of the called method, or null if the call target is not a name.</summary>
     public static string? NameOf(InvocationExpressionSyntax call) =>
         call.Expression switch
         {
@@ -107,7 +111,7 @@ internal sealed class TreeNames
             _ => null,
         };
 
-    /// <summary>The name with what it is a member of (<c>a.Name</c>, <c>.Name</c> behind a <c>?</c>), where it is one.</summary>
+    /// <summary>Returns the member access that ends in a name (<c>a.Name</c>, <c>?.Name</c>), or else the name itself.</summary>
     public static ExpressionSyntax Qualified(SimpleNameSyntax name) =>
         name.Parent switch
         {
@@ -116,13 +120,13 @@ internal sealed class TreeNames
             _ => name,
         };
 
-    /// <summary>The invocation whose method the name is; null for any other use of the name.</summary>
+    /// <summary>Returns the invocation that calls a name; null if the name is used in another way.</summary>
     public static InvocationExpressionSyntax? InvocationOf(SimpleNameSyntax name) =>
         Qualified(name) is var method && method.Parent is InvocationExpressionSyntax invocation && invocation.Expression == method
             ? invocation
             : null;
 
-    /// <summary>Simple name of a type, without type arguments and <c>?</c>.</summary>
+    /// <summary>Returns the simple name of a type, without type arguments and <c>?</c>.</summary>
     public static string? NameOf(TypeSyntax type) =>
         type switch
         {
@@ -133,7 +137,7 @@ internal sealed class TreeNames
             _ => null,
         };
 
-    /// <summary>Name of the member or variable that is assigned.</summary>
+    /// <summary>Returns the name of the assigned member or variable.</summary>
     private static string? NameOf(AssignmentExpressionSyntax assignment) =>
         assignment.Left switch
         {
@@ -143,7 +147,9 @@ internal sealed class TreeNames
             _ => null,
         };
 
-    /// <summary>The type of a creation as it is written, of <c>Type x = new(…)</c> where the declaration names it; null where none is written.</summary>
+    /// <summary>
+    /// Returns the type syntax of a creation or, for <c>T x = new(…)</c>, of its declaration; null if there is none.
+    /// </summary>
     public static TypeSyntax? TypeOf(BaseObjectCreationExpressionSyntax creation) =>
         creation switch
         {

@@ -2,11 +2,11 @@ using System.Runtime.CompilerServices;
 
 namespace SpofAnalyzers.Code;
 
-/// <summary>
-/// What one pass over the text of a file leaves behind: where service registrations may stand, and a filter of the words in it.
-/// Comments and strings are read as code, so that both are a superset of the truth. Trees never change, so the summary outlives the
-/// compilation and every keystroke costs one file.
-/// </summary>
+/// <summary>Holds a Bloom filter of the words in one file, and the positions of possible service registrations.</summary>
+/// <remarks>
+/// Comments and strings are scanned like code, so both may have false positives. The summary is cached per syntax tree, so an
+/// edit in the IDE causes only one file to be scanned again.
+/// </remarks>
 internal sealed class TreeSummary
 {
     private const int FilterWords = 32;
@@ -46,7 +46,7 @@ internal sealed class TreeSummary
         Registrations = registrations;
     }
 
-    /// <summary>Positions where the name of a registration method may stand.</summary>
+    /// <summary>The positions of the words that may be the name of a service registration method.</summary>
     public IReadOnlyList<int> Registrations { get; }
 
     public static TreeSummary SummaryOfFile(SyntaxTree tree, CancellationToken cancellationToken)
@@ -60,7 +60,7 @@ internal sealed class TreeSummary
         return summary;
     }
 
-    /// <summary>False when the file certainly has no identifier of that name; true for all others and, rarely, for a stranger.</summary>
+    /// <summary>Returns false if the file definitely does not contain the word. False positives are possible.</summary>
     public bool MayMention(string name)
     {
         var hash = HashStart;

@@ -9,39 +9,47 @@ internal enum AddressSource
     ServiceDiscovery,
 }
 
-/// <summary>Where an address comes from, as the code states it.</summary>
+/// <summary>Describes where an address comes from, as specified in the code.</summary>
 internal sealed record AddressFact
 {
     public static AddressFact Unknown(string reason, Location location) => new() { UnknownReason = reason, Location = location };
 
     public AddressSource Source { get; init; }
 
-    /// <summary>Configuration key with ':' separators (<c>ConnectionStrings:Orders</c>), or the environment variable's name.</summary>
+    /// <summary>
+    /// The configuration key, such as <c>ConnectionStrings:Orders</c>, or the name of the environment variable.
+    /// </summary>
     public string? Key { get; init; }
 
-    /// <summary>Constant text: of a literal, or of the default arm of a configuration read; an interpolation up to its first hole.</summary>
+    /// <summary>
+    /// The text of a literal or of a configuration read's default. An interpolated string ends at its first hole.
+    /// </summary>
     public string? Text { get; init; }
 
-    /// <summary>True when <see cref="Text"/> is only the constant start of what the code builds.</summary>
+    /// <summary>Whether <see cref="Text"/> is only the constant prefix of the address.</summary>
     public bool IsPartial { get; init; }
 
-    /// <summary>True when the value of <see cref="Key"/> is only a part of the address, such as the host before a constant port.</summary>
+    /// <summary>
+    /// Whether the value of <see cref="Key"/> is only part of the address, such as the host before a constant port.
+    /// </summary>
     public bool IsEmbedded { get; init; }
 
-    /// <summary>True when a connection string builder was given the value, and may change what it says besides the server.</summary>
+    /// <summary>
+    /// Whether the value passes through a connection string builder, which may change settings other than the server.
+    /// </summary>
     public bool IsThroughBuilder { get; init; }
 
-    /// <summary>Another key that is read where nobody sets this one; null where there is none.</summary>
+    /// <summary>The address that is read if this key is not set; null if there is none.</summary>
     public AddressFact? Otherwise { get; init; }
 
     public string? UnknownReason { get; init; }
 
-    /// <summary>A parameter on the way that several callers give different values; null when there is none.</summary>
+    /// <summary>A parameter in the data flow to which callers pass different values; null if there is none.</summary>
     public IParameterSymbol? GivenBySeveral { get; init; }
 
-    /// <summary>Where the constant or the configuration read stands.</summary>
+    /// <summary>The location of the constant or the configuration read.</summary>
     public Location Location { get; init; } = Location.None;
 
-    /// <summary>Further places the address was followed through, such as the options class or the field.</summary>
+    /// <summary>The other locations through which the address flows, such as an options class or a field.</summary>
     public IReadOnlyList<Location> Path { get; init; } = [];
 }

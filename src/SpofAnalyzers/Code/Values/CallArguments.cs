@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>What calls hand to the methods that they lead through: values of parameters, types of type parameters.</summary>
+/// <summary>Maps parameters to their arguments, and type parameters to their type arguments, along a call path.</summary>
 internal sealed class CallArguments
 {
     private static readonly ImmutableDictionary<ISymbol, IOperation> NoValues = ImmutableDictionary.Create<ISymbol, IOperation>(
@@ -19,7 +19,7 @@ internal sealed class CallArguments
 
     public static CallArguments None { get; } = new(NoValues, NoTypes);
 
-    /// <summary>These arguments and those of one more call or creation.</summary>
+    /// <summary>Returns a copy that also has the arguments of a call or object creation.</summary>
     public CallArguments With(IOperation made)
     {
         if (made is IObjectCreationOperation { Constructor: { } constructor } creation)
@@ -57,11 +57,11 @@ internal sealed class CallArguments
         return new(values, types);
     }
 
-    /// <summary>The value that was handed over for a parameter; null when no call did.</summary>
+    /// <summary>Returns the argument that is bound to a parameter, or null if there is none.</summary>
     public IOperation? ArgumentOfParameter(IParameterSymbol parameter) =>
         _values.TryGetValue(parameter.OriginalDefinition, out var value) ? value : null;
 
-    /// <summary>The type that a type parameter stands for; any other type as it is.</summary>
+    /// <summary>Returns the type that is bound to a type parameter. Any other type is returned unchanged.</summary>
     public ITypeSymbol ArgumentOfTypeParameter(ITypeSymbol type) =>
         type is ITypeParameterSymbol && _types.TryGetValue(type, out var known) ? known : type;
 }

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Recognises the configuration types and joins keys.</summary>
+/// <summary>Recognizes the types of Microsoft.Extensions.Configuration and combines configuration keys.</summary>
 internal static class ConfigurationReads
 {
-    /// <summary>Simple names of the interfaces that stand for all of the configuration.</summary>
+    /// <summary>The simple names of the interfaces that represent the whole configuration.</summary>
     public static string[] Roots { get; } = ["IConfiguration", "IConfigurationRoot", "IConfigurationManager"];
 
     public static bool IsConfiguration(ITypeSymbol? type) =>
@@ -11,10 +11,15 @@ internal static class ConfigurationReads
 
     public static bool IsSection(ITypeSymbol? type) => type?.Name is "IConfigurationSection" or "ConfigurationSection";
 
-    public static string Join(string section, string? key) =>
-        string.IsNullOrEmpty(key) ? section
-        : section.Length == 0 ? key!
-        : section + ":" + key;
+    public static string Join(string section, string? key)
+    {
+        if (string.IsNullOrEmpty(key))
+        {
+            return section;
+        }
+
+        return section.Length == 0 ? key! : section + ":" + key;
+    }
 
     private static bool IsInterface(ITypeSymbol type) =>
         (type.Name == "IConfigurationSection" || Roots.Contains(type.Name))

@@ -3,17 +3,18 @@ using Microsoft.CodeAnalysis.Text;
 
 namespace SpofAnalyzers.Code;
 
-/// <summary>A value that a configuration file gives to a key.</summary>
-/// <param name="Value">The value as written; may be secret, so never shown.</param>
-/// <param name="Path">The file.</param>
-/// <param name="Environment">Environment of the overlay it stands in; null for a base file.</param>
-/// <param name="Location">The value in the file.</param>
+/// <summary>The value of a key in a configuration file.</summary>
+/// <param name="Value">The raw value. It may be a secret and must not be displayed.</param>
+/// <param name="Path">The path of the file.</param>
+/// <param name="Environment">The environment that the file applies to; null for a base file.</param>
+/// <param name="Location">The location of the value in the file.</param>
 internal sealed record ConfigurationValue(string Value, string Path, string? Environment, Location Location);
 
-/// <summary>
-/// The configuration files of a project as evidence about production: each environment is the base overlaid by its file; overlays
-/// of ignored environments and loopback values of the base say nothing.
-/// </summary>
+/// <summary>Provides the values of a project's configuration files that may apply in production.</summary>
+/// <remarks>
+/// Each environment's file overrides the base file. Files of ignored environments and loopback addresses in the base file are
+/// not used.
+/// </remarks>
 internal sealed class ConfigurationView
 {
     public static ConfigurationView Empty { get; } = new([], []);
@@ -29,9 +30,9 @@ internal sealed class ConfigurationView
         _ignored = new HashSet<string>(ignoredEnvironments, StringComparer.OrdinalIgnoreCase);
     }
 
-    /// <summary>Builds the view; files of other names and broken files are left out.</summary>
-    /// <param name="files">Paths and texts.</param>
-    /// <param name="ignoredEnvironments">Environments whose overlays are no evidence.</param>
+    /// <summary>Creates the view. Files that are not configuration files or are malformed are skipped.</summary>
+    /// <param name="files">The paths and texts of the files.</param>
+    /// <param name="ignoredEnvironments">The environments whose files do not apply in production.</param>
     public static ConfigurationView FromFiles(
         IEnumerable<(string Path, SourceText Text)> files,
         IEnumerable<string> ignoredEnvironments
@@ -54,8 +55,8 @@ internal sealed class ConfigurationView
         return folders.Count == 0 ? Empty : new ConfigurationView(folders, ignoredEnvironments);
     }
 
-    /// <summary>The values that the evidence environments give to a key; a value that several of them inherit from the base comes once.</summary>
-    /// <param name="key">Key in any spelling.</param>
+    /// <summary>Returns the distinct values of a key in all environments that are not ignored.</summary>
+    /// <param name="key">The key, which is normalized before the lookup.</param>
     public IReadOnlyList<ConfigurationValue> Lookup(string key)
     {
         if (_folders.Count == 0)
@@ -84,8 +85,8 @@ internal sealed class ConfigurationView
         return values;
     }
 
-    /// <summary>Every value of one file that is evidence, with its key; nothing for a file of an ignored environment.</summary>
-    /// <param name="path">The file, as it was given to <see cref="FromFiles"/>.</param>
+    /// <summary>Returns the keys and values of one file that may apply in production; none for an ignored environment.</summary>
+    /// <param name="path">The path of the file, as passed to <see cref="FromFiles"/>.</param>
     public IEnumerable<(string Key, ConfigurationValue Value)> ValuesOf(string path)
     {
         foreach (
@@ -105,8 +106,8 @@ internal sealed class ConfigurationView
         }
     }
 
-    /// <summary>Keys below a section that a file names whose environment counts, whatever their values.</summary>
-    /// <param name="section">Start of the keys, with its last ':'.</param>
+    /// <summary>Returns the keys in a section, regardless of their values. Files of ignored environments are skipped.</summary>
+    /// <param name="section">The key prefix, including the trailing ':'.</param>
     public IEnumerable<string> KeysBelow(string section) =>
         _folders
             .SelectMany(f => f)
@@ -115,11 +116,13 @@ internal sealed class ConfigurationView
             .Where(k => k.StartsWith(section, StringComparison.OrdinalIgnoreCase))
             .Distinct(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>True when a file, of whatever environment, has such a key.</summary>
+    /// <summary>Returns true if a file of any environment has a key that matches a predicate.</summary>
     public bool HasKey(Func<string, bool> predicate) =>
         _folders.SelectMany(f => f).SelectMany(f => f.Settings.Keys).Any(predicate);
 
-    /// <summary>Returns the values, in any environment, that point a key at this machine. Developers use them, and deployments replace them.</summary>
+    /// <summary>
+    /// Returns a key's loopback addresses in any environment. Developers use them, and deployments replace them.
+    /// </summary>
     public IEnumerable<string> GetLocalValues(string key) =>
         _folders
             .SelectMany(f => f)
@@ -127,7 +130,8 @@ internal sealed class ConfigurationView
             .OfType<string>()
             .Where(value => !string.IsNullOrWhiteSpace(value) && !IsEvidence(value, isOverlay: false));
 
-    /// <summary>The value in one environment: the app's own files win over <c>appsettings</c>, an overlay over its base.</summary>
+    /// <summary>Returns a key's value in one environment.</summary>
+    /// <remarks>App-specific files override <c>appsettings</c>, and an environment's file overrides its base file.</remarks>
     private static ConfigurationValue? Effective(IReadOnlyList<File> folder, string? environment, string key)
     {
         foreach (var isAppSpecific in new[] { true, false })
@@ -155,7 +159,7 @@ internal sealed class ConfigurationView
         return null;
     }
 
-    /// <summary>An empty value comes from elsewhere; a loopback host in the base is a developer's default.</summary>
+    /// <summary>Returns false for an empty value, which is set elsewhere, and for a loopback address in a base file.</summary>
     private static bool IsEvidence(string? value, bool isOverlay)
     {
         if (string.IsNullOrWhiteSpace(value))
@@ -207,12 +211,12 @@ internal sealed class ConfigurationView
     private sealed record File(string Path, ConfigurationFileName Name, IReadOnlyDictionary<string, JsonSetting> Settings);
 }
 
-/// <summary>What the name of a configuration file says.</summary>
-/// <param name="Environment">Environment of an overlay; null for a base file.</param>
+/// <summary>The parsed name of a configuration file.</summary>
+/// <param name="Environment">The environment that the file applies to; null for a base file.</param>
 /// <param name="IsAppSpecific">True for <c>{App}.settings*.json</c>, which .NET 10 reads after <c>appsettings*.json</c>.</param>
 internal sealed record ConfigurationFileName(string? Environment, bool IsAppSpecific)
 {
-    /// <summary>Null for files that .NET does not read as configuration.</summary>
+    /// <summary>Parses a file name. Returns null for a file that .NET does not read as configuration.</summary>
     public static ConfigurationFileName? Parse(string path)
     {
         var name = path.Substring(path.LastIndexOfAny(['/', '\\']) + 1);
@@ -221,21 +225,28 @@ internal sealed record ConfigurationFileName(string? Environment, bool IsAppSpec
             return null;
         }
 
-        var stem = name.Substring(0, name.Length - 5);
-        if (Rest(stem, "appsettings") is { } rest)
+        const string DefaultStem = "appsettings";
+        const string AppSpecificMarker = ".settings";
+        var stem = name.Substring(0, name.Length - ".json".Length);
+        if (stem.StartsWith(DefaultStem, StringComparison.OrdinalIgnoreCase))
         {
-            return rest.Length == 0 ? new(null, false)
-                : rest[0] == '.' && rest.Length > 1 ? new(rest.Substring(1), false)
-                : null;
+            return ParseEnvironmentSuffix(stem.Substring(DefaultStem.Length), isAppSpecific: false);
         }
 
-        var at = stem.IndexOf(".settings", StringComparison.OrdinalIgnoreCase);
-        var after = at > 0 ? stem.Substring(at + 9) : "-";
-        return after.Length == 0 ? new(null, true)
-            : after[0] == '.' && after.Length > 1 ? new(after.Substring(1), true)
+        var markerIndex = stem.IndexOf(AppSpecificMarker, StringComparison.OrdinalIgnoreCase);
+        return markerIndex > 0
+            ? ParseEnvironmentSuffix(stem.Substring(markerIndex + AppSpecificMarker.Length), isAppSpecific: true)
             : null;
     }
 
-    private static string? Rest(string stem, string start) =>
-        stem.StartsWith(start, StringComparison.OrdinalIgnoreCase) ? stem.Substring(start.Length) : null;
+    /// <summary>Parses a suffix that is either empty or <c>.{Environment}</c>. Returns null for any other suffix.</summary>
+    private static ConfigurationFileName? ParseEnvironmentSuffix(string suffix, bool isAppSpecific)
+    {
+        if (suffix.Length == 0)
+        {
+            return new(null, isAppSpecific);
+        }
+
+        return suffix[0] == '.' && suffix.Length > 1 ? new(suffix.Substring(1), isAppSpecific) : null;
+    }
 }

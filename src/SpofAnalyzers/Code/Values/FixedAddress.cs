@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>IP addresses that mean one machine which can be lost.</summary>
+/// <summary>Recognizes IP addresses that identify a single remote machine.</summary>
 internal static class FixedAddress
 {
     /// <summary>
-    /// Addresses that mean no single remote machine: public resolvers are anycast (and the usual trick to learn the own address asks one without
-    /// sending anything), and the host of an Android emulator and of a Docker bridge is the machine itself.
+    /// The addresses that do not identify a single remote machine. Public DNS resolvers use anycast, and code often connects
+    /// a socket to one only to learn its own address. The Android emulator host and the Docker bridge are the local machine.
     /// </summary>
     private static readonly HashSet<string> NoMachine = new(StringComparer.Ordinal)
     {
@@ -24,9 +24,11 @@ internal static class FixedAddress
         "172.17.0.1",
     };
 
-    /// <summary>The class of the address: private or public; null for names, for addresses that mean no machine, and for allowed ones.</summary>
-    /// <param name="host">Host as the parser gives it.</param>
-    /// <param name="context">Options.</param>
+    /// <summary>
+    /// Classifies an IP address as private or public. Returns null for host names and ignored or allowed addresses.
+    /// </summary>
+    /// <param name="host">The parsed host.</param>
+    /// <param name="context">The analysis context, which provides the options.</param>
     public static HostClass? ClassOfFixedAddress(string host, FactContext context) =>
         HostClassifier.Classify(host, context.Options.Hosts).Class is var kind and (HostClass.PrivateIp or HostClass.PublicIp)
         && !NoMachine.Contains(host)

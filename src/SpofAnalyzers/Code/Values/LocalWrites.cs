@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace SpofAnalyzers.Code;
 
-/// <summary>What is written to the locals of one body; found once per body.</summary>
+/// <summary>Indexes the writes to the locals of one method body. The index is cached per body.</summary>
 internal sealed class LocalWrites
 {
     private static readonly ConditionalWeakTable<IOperation, LocalWrites> Cache = new();
@@ -46,11 +46,13 @@ internal sealed class LocalWrites
         }
     }
 
-    /// <summary>The only value that the local ever gets, or null when it gets none, several, or one that is not visible.</summary>
+    /// <summary>Returns the only value assigned to a local; null if there is none, more than one, or an unknown one.</summary>
     public static IOperation? Single(ILocalReferenceOperation reference) =>
         GetWrites(reference) is [(var value, true)] ? value : null;
 
-    /// <summary>Returns all values of the local. A write without a visible value, such as an out argument, is returned itself.</summary>
+    /// <summary>
+    /// Returns all values of a local. For a write without a known value, such as <c>out x</c>, returns the write.
+    /// </summary>
     public static IEnumerable<IOperation> GetAll(ILocalReferenceOperation reference) =>
         GetWrites(reference).Select(w => w.Source);
 

@@ -1,9 +1,11 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Values that code gives to members of what is not bound, by the names of the members.</summary>
+/// <summary>Finds the values that are assigned to members by name, for code that does not bind.</summary>
 internal static class NamedSettings
 {
-    /// <summary>What a created object is given: in its initializer, or by a later statement through the local that holds it.</summary>
+    /// <summary>
+    /// Returns the value that a member of a new object gets in the initializer or through the local that holds it.
+    /// </summary>
     public static ExpressionSyntax? Assigned(BaseObjectCreationExpressionSyntax creation, params string[] members)
     {
         if (creation.Initializer is { } initializer && Assigned(initializer, members) is { } initialized)
@@ -11,18 +13,22 @@ internal static class NamedSettings
             return initialized;
         }
 
-        return
-            creation.Parent
-                is EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax { Identifier.ValueText: var local } declarator }
-            && Scope(declarator) is { } scope
-            ? Assigned(scope, members, a =>
-                a.Left is MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax name }
-                && name.Identifier.ValueText == local
-            )
-            : null;
+        if (
+            creation.Parent is not EqualsValueClauseSyntax { Parent: VariableDeclaratorSyntax declarator }
+            || Scope(declarator) is not { } scope
+        )
+        {
+            return null;
+        }
+
+        var localName = declarator.Identifier.ValueText;
+        return Assigned(scope, members, a =>
+            a.Left is MemberAccessExpressionSyntax { Expression: IdentifierNameSyntax name }
+            && name.Identifier.ValueText == localName
+        );
     }
 
-    /// <summary>The first value that is assigned to a member of one of these names below a node.</summary>
+    /// <summary>Returns the first value that is assigned to one of the named members inside a node.</summary>
     public static ExpressionSyntax? Assigned(SyntaxNode below, params string[] members) => Assigned(below, members, _ => true);
 
     private static ExpressionSyntax? Assigned(
@@ -44,7 +50,7 @@ internal static class NamedSettings
             _ => null,
         };
 
-    /// <summary>The member, or the top-level statements, that the local belongs to.</summary>
+    /// <summary>Returns the function, or the file with top-level statements, that declares a local.</summary>
     private static SyntaxNode? Scope(SyntaxNode declaration) =>
         declaration
             .Ancestors()
@@ -57,7 +63,7 @@ internal static class NamedSettings
                         or CompilationUnitSyntax
             );
 
-    /// <summary>True where a property is given <c>true</c> inside of a node.</summary>
+    /// <summary>Returns true if the first assignment to a property inside a node is the literal <c>true</c>.</summary>
     public static bool IsSwitchedOn(SyntaxNode node, string property) =>
         Assigned(node, property) is LiteralExpressionSyntax { Token.Value: true };
 }

@@ -1,19 +1,19 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>What the properties of an object are set to: in its initializer, and afterwards through the local or lambda parameter that holds it.</summary>
+/// <summary>Collects the property values that an object gets in its initializer or through a local or lambda parameter.</summary>
 internal sealed class ObjectSettings
 {
     private readonly Dictionary<string, IOperation> _values = new(StringComparer.Ordinal);
 
     private ObjectSettings() { }
 
-    /// <summary>The creation or factory call that made the object, where it is visible.</summary>
+    /// <summary>The object creation or factory call that produces the object; null if it is unknown.</summary>
     public IOperation? Origin { get; private set; }
 
-    /// <summary>Calls on the object or on its properties, such as <c>options.EndPoints.Add("a")</c>.</summary>
+    /// <summary>The calls on the object or on its properties, such as <c>options.EndPoints.Add("a")</c>.</summary>
     public List<IInvocationOperation> Calls { get; } = [];
 
-    /// <summary>The value that a property is set to last, by name; null when it is not set here.</summary>
+    /// <summary>The last value assigned to the named property; null if no assignment was found.</summary>
     public IOperation? this[string property] => _values.TryGetValue(property, out var value) ? value : null;
 
     /// <param name="expression">A creation, a call that returns the object, or a local that holds it.</param>
@@ -38,7 +38,7 @@ internal sealed class ObjectSettings
             settings.Calls.Add(direct);
         }
 
-        // var x = new T { … }: the statements that follow set it up further.
+        // For "var x = new T { … }", later statements may set more properties.
         if (at.Parent is IVariableInitializerOperation { Parent: IVariableDeclaratorOperation declarator })
         {
             settings.TakeWrites(at.Root(), o =>
@@ -50,7 +50,7 @@ internal sealed class ObjectSettings
         return settings;
     }
 
-    /// <summary>What a lambda does with its parameter of that type.</summary>
+    /// <summary>Collects the assignments and calls that a lambda makes on its parameter of the named type.</summary>
     public static ObjectSettings OfLambda(IAnonymousFunctionOperation lambda, string parameterType)
     {
         var settings = new ObjectSettings();
@@ -60,7 +60,7 @@ internal sealed class ObjectSettings
         return settings;
     }
 
-    /// <summary>The lambda that an argument passes, or null.</summary>
+    /// <summary>Returns the lambda that an argument passes, or null.</summary>
     public static IAnonymousFunctionOperation? Lambda(IOperation argument) =>
         Unwrap(argument) switch
         {

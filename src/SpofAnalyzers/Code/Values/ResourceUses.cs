@@ -1,17 +1,17 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>What an AppHost does with a resource that it adds: the calls chained to it, and those on the variable that holds it.</summary>
+/// <summary>Collects the uses of a resource in an Aspire AppHost: chained calls, and calls on the local that holds it.</summary>
 internal sealed class ResourceUses
 {
     private ResourceUses() { }
 
-    /// <summary>Calls on the resource or on one that is made of it, such as a database of a server.</summary>
+    /// <summary>The calls on the resource or on a child resource, such as a database of a server.</summary>
     public List<IInvocationOperation> Calls { get; } = [];
 
-    /// <summary>True when another resource is given a reference to it.</summary>
+    /// <summary>Whether another resource references or waits for this one.</summary>
     public bool IsReferenced { get; private set; }
 
-    /// <summary>True when it leaves what can be followed: a field, a return, a method that is not of Aspire.</summary>
+    /// <summary>Whether the resource escapes the analysis, through a field, a return value or a non-Aspire method.</summary>
     public bool IsUnclear { get; private set; }
 
     /// <param name="added">The call that adds the resource.</param>

@@ -1,14 +1,14 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Tells code that talks to a server of the developer's own machine.</summary>
+/// <summary>Detects code that connects to a server on the developer's own machine.</summary>
 internal static class ThisMachine
 {
     private static readonly string[] Names = ["localhost", "127.0.0.1", "[::1]"];
 
-    /// <summary>
-    /// True when the member around the operation names this machine, in an address or in a condition about one. The default of a setting that is
-    /// not there (<c>configuration["Kafka"] ?? "localhost:9092"</c>) says nothing about the others.
-    /// </summary>
+    /// <summary>Returns true if the member that contains an operation has a string constant with a loopback host.</summary>
+    /// <remarks>
+    /// A default such as <c>configuration["Kafka"] ?? "localhost:9092"</c> does not count, because the setting may name any host.
+    /// </remarks>
     public static bool IsNamedAround(IOperation operation) =>
         operation
             .Root()

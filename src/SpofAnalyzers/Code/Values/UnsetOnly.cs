@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Proves that an address is a default: code sets it only where nobody else has set one.</summary>
+/// <summary>Detects default addresses, which code sets only if no address is configured yet.</summary>
 internal static class UnsetOnly
 {
     /// <summary>
-    /// True for <c>if (http.BaseAddress is null) http.BaseAddress = …</c> and <c>if (!options.IsConfigured) options.UseSqlServer(…)</c>, also where
-    /// code has returned before when it is set.
+    /// Returns true for <c>if (http.BaseAddress is null) http.BaseAddress = …</c>, for
+    /// <c>if (!options.IsConfigured) options.UseSqlServer(…)</c>, and for the same checks written as an early return.
     /// </summary>
     /// <param name="operation">The assignment or call that sets the address.</param>
     public static bool Covers(IOperation operation)
@@ -42,7 +42,9 @@ internal static class UnsetOnly
         && SaysUnset(guard.Condition, member) == false
         && guard.WhenTrue is IReturnOperation or IBlockOperation { Operations: [.., IReturnOperation] };
 
-    /// <summary>True when the condition holds only where nothing is set, false when it fails only there, null when it says neither.</summary>
+    /// <summary>
+    /// Returns true if a condition holds only when the member is unset, false if it fails only then, else null.
+    /// </summary>
     private static bool? SaysUnset(IOperation condition, ISymbol? member) =>
         condition switch
         {

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>Lists that code writes out, in every form that the language has for them.</summary>
+/// <summary>Reads the elements of array creations, collection initializers and collection expressions.</summary>
 internal static class WrittenLists
 {
-    /// <summary>The elements, with the whole of another list that is spread into it; null for what is no list that is written out.</summary>
+    /// <summary>Returns the elements of a collection literal, or null for other values. A spread counts as one element.</summary>
     public static IEnumerable<IOperation>? Elements(IOperation value) =>
         value switch
         {
@@ -15,7 +15,7 @@ internal static class WrittenLists
             IObjectCreationOperation { Initializer: null, Arguments: [var copied] }
                 when AreOfText(copied.Value.Type) && copied.Value.Type!.SpecialType == SpecialType.None => [copied.Value],
 
-            // The compiler that this package is built against has no operation of its own for "[a, .. b]"; the one that runs it may.
+            // The referenced Roslyn version has no operation type for "[a, .. b]", but the compiler that runs the analyzer may.
             _ when value.Syntax.IsKind(SyntaxKind.CollectionExpression) => value.ChildOperations.Select(e =>
                 e.Syntax.IsKind(SyntaxKind.SpreadElement) ? e.ChildOperations.First() : e
             ),
@@ -25,7 +25,7 @@ internal static class WrittenLists
             _ => null,
         };
 
-    /// <summary>True for a text, an address, and a list of them.</summary>
+    /// <summary>Returns true for a string, a URI or network address, or a collection of these.</summary>
     public static bool AreOfText(ITypeSymbol? type) =>
         type switch
         {

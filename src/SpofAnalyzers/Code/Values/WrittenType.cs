@@ -1,18 +1,16 @@
 namespace SpofAnalyzers.Code;
 
-/// <summary>The type that the declaration of a variable writes, found without binding anything.</summary>
+/// <summary>Finds the declared type of a variable syntactically, without a semantic model.</summary>
 internal static class WrittenType
 {
-    /// <summary>
-    /// Simple name of the type of the parameter, local, field or property that a name stands for; null where the declaration is not in
-    /// sight, leaves the type to the compiler, or may be another one.
-    /// </summary>
+    /// <summary>Returns the simple type name of the parameter, local, field or property that an identifier refers to.</summary>
+    /// <returns>Null if the declaration is not found, is ambiguous, or has an inferred type.</returns>
     public static string? TypeOfName(IdentifierNameSyntax use)
     {
         var name = use.Identifier.ValueText;
         if (name is "value" or "field")
         {
-            return null; // What an accessor is given has no declaration.
+            return null; // These implicit variables of an accessor have no declaration.
         }
 
         for (CSharpSyntaxNode? at = use.Parent as CSharpSyntaxNode; at is not null; at = at.Parent as CSharpSyntaxNode)
@@ -28,7 +26,7 @@ internal static class WrittenType
                     return NameOf(parameter.Type);
                 case LocalFunctionStatementSyntax function when Find(function.ParameterList, name) is { } parameter:
                     return NameOf(parameter.Type);
-                case BlockSyntax block when Find(block, name) is { } local:
+                case BlockSyntax block when FindLocalDeclaration(block, name) is { } local:
                     return NameOf(local.Type);
                 case MemberDeclarationSyntax member and not BaseTypeDeclarationSyntax:
                     if (IsDeclaredOtherwise(member, name))
@@ -43,7 +41,7 @@ internal static class WrittenType
 
                     break;
                 case TypeDeclarationSyntax type:
-                    return Find(type, name);
+                    return FindMemberTypeName(type, name);
             }
         }
 
@@ -63,7 +61,7 @@ internal static class WrittenType
         return null;
     }
 
-    private static VariableDeclarationSyntax? Find(BlockSyntax block, string name)
+    private static VariableDeclarationSyntax? FindLocalDeclaration(BlockSyntax block, string name)
     {
         foreach (var statement in block.Statements)
         {
@@ -76,7 +74,7 @@ internal static class WrittenType
         return null;
     }
 
-    private static string? Find(TypeDeclarationSyntax type, string name)
+    private static string? FindMemberTypeName(TypeDeclarationSyntax type, string name)
     {
         foreach (var member in type.Members)
         {
@@ -92,7 +90,9 @@ internal static class WrittenType
         return NameOf(Find(type.ParameterList, name)?.Type);
     }
 
-    /// <summary>True when the member declares the name in a way whose scope is not looked into: a pattern, <c>out var</c>, a loop, a query.</summary>
+    /// <summary>
+    /// Returns true if a member declares the name in an unsupported scope: a pattern, <c>out var</c>, loop or query.
+    /// </summary>
     private static bool IsDeclaredOtherwise(MemberDeclarationSyntax member, string name)
     {
         foreach (var token in member.DescendantTokens())
@@ -145,7 +145,9 @@ internal static class WrittenType
 
     private static bool Is(SyntaxToken token, string name) => token.IsKind(SyntaxKind.IdentifierToken) && token.ValueText == name;
 
-    /// <summary>An alias or a type parameter may be any type; neither looks like one here, so a name that a file gives itself is left out.</summary>
+    /// <summary>
+    /// Returns the simple name of a type; null for <c>var</c>, an alias or a type parameter, which may be any type.
+    /// </summary>
     private static string? NameOf(TypeSyntax? type) =>
         type is null || type.IsVar || TreeNames.NameOf(type) is not { } name || IsOpen(type, name) ? null : name;
 

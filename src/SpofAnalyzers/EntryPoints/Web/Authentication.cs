@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Application code that authenticates a request: scheme handlers, validation events and claims transformations.</summary>
+/// <summary>Models the code that authenticates requests: scheme handlers, events and claims transformations.</summary>
 internal sealed class Authentication(CallGraph graph)
 {
-    private const string AddScheme = nameof(AddScheme);
+    private const string AddScheme = "AddScheme";
 
-    /// <summary>The call that adds a scheme, the class of its defaults, its default name, and the event that each request raises.</summary>
+    /// <summary>The registration method, defaults class, default name and per-request event of each built-in scheme.</summary>
     private static readonly (string Call, string Defaults, string Name, string Event)[] Schemes =
     [
         ("AddJwtBearer", "JwtBearerDefaults", "Bearer", "OnTokenValidated"),
@@ -25,7 +25,7 @@ internal sealed class Authentication(CallGraph graph)
             ? Array.Find(Schemes, scheme => scheme.Defaults == member.Name).Name ?? member.Name
             : value?.AsString;
 
-    /// <summary>Adds what runs for a request that may, but need not, carry credentials.</summary>
+    /// <summary>Adds the authentication steps for a request whose credentials are optional.</summary>
     public void AddOptional(CallScope scope)
     {
         foreach (var step in Steps.Where(step => step.IsDefault != false))
@@ -34,9 +34,9 @@ internal sealed class Authentication(CallGraph graph)
         }
     }
 
-    /// <summary>Adds what runs for a request that has to be authenticated.</summary>
-    /// <param name="scope">The entry point.</param>
-    /// <param name="schemes">The schemes that it names, separated by commas; null if it names none.</param>
+    /// <summary>Adds the authentication steps for a request that must be authenticated.</summary>
+    /// <param name="scope">The scope of the entry point.</param>
+    /// <param name="schemes">The comma-separated schemes that the entry point specifies, or null.</param>
     public void AddRequired(CallScope scope, string? schemes)
     {
         var named = schemes?.Split(',').Select(scheme => scheme.Trim()).ToList();
@@ -84,7 +84,10 @@ internal sealed class Authentication(CallGraph graph)
             Handlers.CreateStep(graph, call.NameSyntax, run, isFilter: false)
         );
 
-    /// <summary>Returns null if another scheme can forward to it. Since ASP.NET Core 7, a single scheme is the default.</summary>
+    /// <summary>
+    /// Returns whether the scheme is the default, or null if that is unknown, for example because a policy scheme can forward to
+    /// it. Since ASP.NET Core 7, a single scheme is the default.
+    /// </summary>
     private bool? IsDefault(string scheme)
     {
         var defaults = new[] { "DefaultAuthenticateScheme", "DefaultScheme", "AddAuthentication" }
@@ -98,7 +101,7 @@ internal sealed class Authentication(CallGraph graph)
         return defaults.Contains(scheme) || graph.Log.Find("AddPolicyScheme").Count == 0 ? defaults.Contains(scheme) : null;
     }
 
-    /// <summary>Code that runs for one scheme, or for all if the scheme is null.</summary>
+    /// <summary>Represents code that runs for one scheme, or for all schemes if <c>Scheme</c> is null.</summary>
     private sealed record Step(Call Call, string? Scheme, bool? IsDefault, CallNode Node)
     {
         public void AddTo(CallScope scope) => (scope with { Location = Call.NameSyntax }).When(Call.Condition).AddEdge(Node);

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>What runs for a request that has to be authorized: its authentication, and the handlers of its policies.</summary>
+/// <summary>Models the code that runs to authorize a request: authentication and the policy handlers.</summary>
 internal sealed class Authorization : IIntrinsic
 {
     private const string UnknownPolicy = "the requirements of the authorization policy could not be determined";
@@ -58,7 +58,7 @@ internal sealed class Authorization : IIntrinsic
         }
     }
 
-    /// <summary>Adds the authentication and the policies that a call names or builds; the default policy if it has none.</summary>
+    /// <summary>Adds authentication and the policies that the call names or builds, or else the default policy.</summary>
     public void Require(CallScope scope, string? schemes, Call? policies)
     {
         _authentication.AddRequired(scope, schemes);
@@ -152,22 +152,22 @@ internal sealed class Authorization : IIntrinsic
         }
     }
 
-    private void AddPolicy(Call policy, CallScope scope) =>
-        scope
-            .When(policy.Condition)
-            .AddEdge(_policies.GetOrAdd(policy, _ => Handlers.CreateStep(
-                        _graph,
-                        policy.NameSyntax,
-                        step =>
-                        {
-                            foreach (var call in _requirements.Where(requirement => BelongsTo(requirement, policy)))
-                            {
-                                step.Invoke(call.Callback ?? Value.Unknown);
-                                GetRequirements(call).ToList().ForEach(requirement => RunHandlers(requirement, step));
-                            }
-                        },
-                        isFilter: false
-                    )));
+    private void AddPolicy(Call policy, CallScope scope)
+    {
+        var policyScope = scope.When(policy.Condition);
+        policyScope.AddEdge(
+            _policies.GetOrAdd(policy, _ => Handlers.CreateStep(_graph, policy.NameSyntax, RunRequirements, isFilter: false))
+        );
+
+        void RunRequirements(CallScope step)
+        {
+            foreach (var call in _requirements.Where(requirement => BelongsTo(requirement, policy)))
+            {
+                step.Invoke(call.Callback ?? Value.Unknown);
+                GetRequirements(call).ToList().ForEach(requirement => RunHandlers(requirement, step));
+            }
+        }
+    }
 
     private void RunHandlers(ClosedType requirement, CallScope scope)
     {
@@ -181,7 +181,7 @@ internal sealed class Authorization : IIntrinsic
             Handlers.Call(Handlers.Create(handler, scope), scope, "HandleRequirementAsync");
         }
 
-        // A handler that names no requirement receives all of them.
+        // A handler without a requirement type argument receives all requirements.
         var uncertain = scope.LimitTo(
             Need.Unknown,
             "the requirements that the authorization handler covers could not be determined"

@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Routable Blazor components. <c>GET</c> renders a page with its layouts and children; <c>POST</c> also runs its event handlers.</summary>
+/// <summary>
+/// Finds routable Blazor components. <c>GET</c> renders a page with its layouts and children; <c>POST</c> also runs its event
+/// handlers.
+/// </summary>
 internal static class BlazorPages
 {
     public static List<Entry> Find(WebApplicationModel web, RazorViews views)

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>The actions of MVC controllers, with the routes that attributes or conventional patterns give them.</summary>
+/// <summary>Finds the actions of MVC controllers with their attribute routes or conventional routes.</summary>
 internal sealed class Controllers(WebApplicationModel web)
 {
     private const string Suffix = "Controller";
@@ -17,7 +17,7 @@ internal sealed class Controllers(WebApplicationModel web)
     private readonly ModelBinding _binding = new(web.Graph);
     private readonly ConventionalRoutes _conventional = new(web);
 
-    /// <summary>A token transformer nearly always produces kebab case.</summary>
+    /// <summary>True if a route token transformer is registered, which nearly always produces kebab case.</summary>
     private readonly bool _usesKebabCase = web.Graph.Log.Find("RouteTokenTransformerConvention").Count > 0;
 
     public static string GetName(ClosedType controller) => RouteNames.RemoveSuffix(controller.Name, Suffix);
@@ -27,7 +27,7 @@ internal sealed class Controllers(WebApplicationModel web)
 
     public List<Entry> Find()
     {
-        // Each way to map controllers also maps those with attribute routes.
+        // Every method that maps controllers also maps those with attribute routes.
         if (web.GetMappings(["MapControllers", "UseMvc", .. ConventionalRoutes.MappingNames]) is not [var first, ..] mappings)
         {
             return [];

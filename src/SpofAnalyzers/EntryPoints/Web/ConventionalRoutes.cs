@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>The values that select an action.</summary>
+/// <summary>Represents the route values that select an MVC action.</summary>
 internal sealed record RouteValues(string? Area, string Controller, string Action)
 {
     public static string[] Keys { get; } = ["area", "controller", "action"];
@@ -16,7 +16,7 @@ internal sealed record RouteValues(string? Area, string Controller, string Actio
         };
 }
 
-/// <summary>The patterns by which actions without a route attribute are reached.</summary>
+/// <summary>Applies the conventional route patterns to actions that have no route attribute.</summary>
 internal sealed class ConventionalRoutes(WebApplicationModel web)
 {
     private const string DefaultPattern = "{controller=Home}/{action=Index}/{id?}";

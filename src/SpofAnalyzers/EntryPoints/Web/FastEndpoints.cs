@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Classes of the FastEndpoints library. Each handles the routes that its <c>Configure</c> method or its attributes name.</summary>
+/// <summary>Finds FastEndpoints classes with the routes that their <c>Configure</c> method or attributes specify.</summary>
 internal static class FastEndpoints
 {
     private static readonly string[] BaseTypes =
@@ -89,7 +89,7 @@ internal static class FastEndpoints
             );
     }
 
-    /// <summary>Adds the processors. Requests have to be authenticated unless the endpoint says otherwise.</summary>
+    /// <summary>Adds the pre- and post-processors, and authorization unless the endpoint allows anonymous requests.</summary>
     private static void AddSteps(ILookup<string, Call> calls, ClosedType type, WebApplicationModel web, CallScope scope)
     {
         foreach (

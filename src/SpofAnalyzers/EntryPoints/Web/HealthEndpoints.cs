@@ -2,7 +2,7 @@ using SpofAnalyzers.Health;
 
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Health endpoints, with the checks that their options select.</summary>
+/// <summary>Finds health endpoints and the checks that their options select.</summary>
 internal sealed class HealthEndpoints(WebApplicationModel web)
 {
     private const string Switch = "DisableHealthChecks";
@@ -46,7 +46,9 @@ internal sealed class HealthEndpoints(WebApplicationModel web)
             )
         );
 
-    /// <summary>Returns what the callback of an Aspire integration assigns to its switch; null if it leaves that to the configuration.</summary>
+    /// <summary>
+    /// Returns the value that an Aspire integration's callback assigns to <c>DisableHealthChecks</c>, or null if it assigns none.
+    /// </summary>
     private Value? FindSwitch(Call integration) =>
         _graph
             .Log.Find(Switch)
@@ -116,7 +118,7 @@ internal sealed class HealthEndpoints(WebApplicationModel web)
             ?.Arguments.Last()
             .Value;
 
-    /// <summary>Returns the registration of a check, as the predicate of an endpoint sees it.</summary>
+    /// <summary>Creates the <c>HealthCheckRegistration</c> value that is passed to an endpoint's predicate.</summary>
     private Instance Describe(Call check)
     {
         var tags = _table.Models.ImplicitHealthChecks.TryGetValue(check.Name, out var known)
@@ -171,7 +173,10 @@ internal sealed class HealthEndpoints(WebApplicationModel web)
         }
     }
 
-    /// <summary>A check of a store means the only store of its kind, unless its address says more. A URL can name any server.</summary>
+    /// <summary>
+    /// Adds the remote calls of a library health check. If its address matches no dependency, a data store check is attributed to
+    /// the only store of that kind, while a URL check may call any web server.
+    /// </summary>
     private void CheckServer(Call check, Server server, CallScope scope)
     {
         var given = check

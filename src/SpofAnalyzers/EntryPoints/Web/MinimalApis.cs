@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Routes that startup code maps one by one, forwarded routes, and the ends of the pipeline and of its branches.</summary>
+/// <summary>Finds minimal API routes, forwarded routes, and the terminal middleware of the pipeline and its branches.</summary>
 internal static class MinimalApis
 {
     private const string AnyPath = "{**path}";

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>The code that MVC runs for the parameters of an action: model binders, validation attributes and self-validating models.</summary>
+/// <summary>Models the code that MVC runs for action parameters: model binders and validation.</summary>
 internal sealed class ModelBinding(CallGraph graph)
 {
     private readonly Dictionary<ClosedType, CallNode> _models = [];

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>The MVC filters around an action or a page handler: global ones, those of attributes, and the class itself.</summary>
+/// <summary>Models the MVC filters of an action or page handler: global filters, attributes and the class itself.</summary>
 /// <param name="graph">The call graph.</param>
 /// <param name="methods"><see cref="ActionMethods"/> or <see cref="PageMethods"/>.</param>
 internal sealed class MvcFilters(CallGraph graph, string[] methods)
@@ -20,7 +20,7 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
     private readonly Dictionary<AttributeData, CallNode> _attributes = [];
     private List<(Call Call, CallNode Node)>? _global;
 
-    /// <summary>The methods of filters that run around an action. Exception filters run after it has already failed.</summary>
+    /// <summary>The filter methods that run around an action. Exception filters are omitted: they run after a failure.</summary>
     public static string[] ActionMethods { get; } =
     [.. CommonMethods, "OnActionExecuting", "OnActionExecuted", "OnActionExecutionAsync"];
 
@@ -81,7 +81,7 @@ internal sealed class MvcFilters(CallGraph graph, string[] methods)
             return;
         }
 
-        // The attribute stands for a filter that it creates, or that it names to its base class.
+        // A filter factory attribute either creates the filter or passes the filter's type to its base class.
         Handlers.Call((scope with { IsFilter = false }).CallByName(filter, "CreateInstance"), scope, methods);
         var arguments = type.Supertypes.Where(supertype => !supertype.IsSource).SelectMany(supertype => supertype.Arguments);
         foreach (var named in arguments.Concat(GetTypesPassedToBase(type)).Where(named => named.IsSource))

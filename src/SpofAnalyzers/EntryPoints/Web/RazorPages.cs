@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Razor Pages with the handlers of their models: <c>GET /Cart</c>, <c>POST /Cart?handler=Remove</c>.</summary>
+/// <summary>Finds Razor Pages and their handlers: <c>GET /Cart</c>, <c>POST /Cart?handler=Remove</c>.</summary>
 internal static class RazorPages
 {
     private const string Folder = "/Pages/";
@@ -52,7 +52,7 @@ internal static class RazorPages
         return entries;
     }
 
-    /// <summary>A handler that returns nothing, or that calls <c>Page</c>, renders the page.</summary>
+    /// <summary>Returns true if there is no handler, or if the handler returns no result or calls <c>Page</c>.</summary>
     private static bool RendersPage(ClosedMethod? handler) =>
         handler is null
         || handler.Method.ReturnsVoid
@@ -81,7 +81,9 @@ internal static class RazorPages
         return (area, "/" + RouteNames.RemoveSuffix(file.Substring(start + Folder.Length), RazorViews.Extension));
     }
 
-    /// <summary>Translates the authorization conventions of a page, such as <c>AuthorizeFolder</c>, into endpoint conventions.</summary>
+    /// <summary>
+    /// Translates the authorization conventions of a page, such as <c>AuthorizeFolder</c>, into endpoint conventions.
+    /// </summary>
     private static IEnumerable<Call> GetConventions(ClosedType page, CallGraph graph)
     {
         var (area, name) = Locate(page)!.Value;

@@ -21,7 +21,7 @@ internal sealed class RazorViews(CallGraph graph) : IIntrinsic
     private readonly Stack<CallScope> _eventScopes = [];
     private ILookup<string, ClosedType>? _viewsByName;
 
-    /// <summary>The layout of the Blazor pages that name none; null until a router with one has been rendered.</summary>
+    /// <summary>The layout for Blazor pages that specify none. Null until a router with a default layout is rendered.</summary>
     public ClosedType? DefaultLayout { get; private set; }
 
     private ILookup<string, ClosedType> ViewsByName =>
@@ -42,7 +42,9 @@ internal sealed class RazorViews(CallGraph graph) : IIntrinsic
         AddLayout(view, GetPath(view), scope);
     }
 
-    /// <summary>Renders a component or view once. Returns the node of its rendering, and the node of its event handlers.</summary>
+    /// <summary>
+    /// Renders a component or view once. Returns the node of its rendering, and the node of its event handlers.
+    /// </summary>
     public (CallNode Render, CallNode Events) Render(ClosedType type)
     {
         if (_rendered.TryGetValue(type, out var known))
@@ -147,7 +149,7 @@ internal sealed class RazorViews(CallGraph graph) : IIntrinsic
         }
     }
 
-    /// <summary>Returns the view with a name or path that is nearest to a file.</summary>
+    /// <summary>Returns the view with the specified name or path that is closest to <paramref name="near"/>, or null.</summary>
     private ClosedType? FindView(string? name, string near, string folder = "/")
     {
         if (name is null)

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>The methods of gRPC services, SignalR hubs and Dapr actors.</summary>
+/// <summary>Finds the methods of gRPC services, SignalR hubs and Dapr actors.</summary>
 internal static class RemoteMethods
 {
     /// <summary>The route at which the Dapr sidecar calls an actor, without the name of its type.</summary>
@@ -35,7 +35,7 @@ internal static class RemoteMethods
     private static bool IsGrpcMethod(ClosedMethod method) =>
         method.Method.IsOverride && method.Method.Parameters.Any(parameter => parameter.Type.Name == "ServerCallContext");
 
-    /// <summary>Returns the classes that startup code maps, or all candidates if a library without a model can map them.</summary>
+    /// <summary>Returns the classes that startup code maps, or all candidates if an unmodeled library may map them.</summary>
     private static List<(ClosedType Type, Call? Mapping)> GetMapped(
         WebApplicationModel web,
         string name,

@@ -1,12 +1,14 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Decides tests of the request's path and method for one route.</summary>
+/// <summary>Evaluates conditions on the request's path and HTTP method for one route.</summary>
 internal static class RequestMatching
 {
     /// <summary>Marks the end of a path to which nothing can be appended.</summary>
     private const string End = "/?";
 
-    /// <summary>Returns true if a test holds for all requests of an entry point, false if it holds for none, and otherwise null.</summary>
+    /// <summary>
+    /// Returns true if a test holds for all requests of an entry point, false if it holds for none, and otherwise null.
+    /// </summary>
     public static bool? Evaluate(ConditionVariable variable, Entry entry)
     {
         if (

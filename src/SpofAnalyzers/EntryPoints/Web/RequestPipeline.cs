@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>What runs before the handler of an entry point: middleware, endpoint filters, and filters of gRPC, hubs and consumers.</summary>
+/// <summary>Models the steps before a handler: middleware, endpoint filters, and gRPC, hub and consumer filters.</summary>
 internal sealed class RequestPipeline(WebApplicationModel web)
 {
     private const string SomeRequests = "only some requests pass through this step";
 
-    /// <summary>Callbacks that configure the whole pipeline.</summary>
+    /// <summary>The names of the methods whose callbacks configure the whole pipeline, not a branch.</summary>
     private static readonly HashSet<string> HostCallbacks =
     [
         "Configure",
@@ -15,7 +15,7 @@ internal sealed class RequestPipeline(WebApplicationModel web)
         "ConfigureFunctionsWebApplication",
     ];
 
-    /// <summary>The call that adds a filter, its base type, its methods, and the entry points that it applies to.</summary>
+    /// <summary>The registration method, base type, filter methods and entry point category of each kind of filter.</summary>
     private static readonly (string Call, string BaseType, string[] Methods, EntryCategory Category)[] Filters =
     [
         (
@@ -38,14 +38,14 @@ internal sealed class RequestPipeline(WebApplicationModel web)
     private List<Step>? _middleware;
     private ILookup<EntryCategory, Step>? _filters;
 
-    /// <summary>Returns the condition under which the predicate of a branch takes a request.</summary>
+    /// <summary>Returns the condition under which a request enters a pipeline branch.</summary>
     public static Condition EvaluatePredicate(Call branch, CallGraph graph)
     {
         var test = Test.From((graph.CreateScope(branch.Syntax) with { IsFilter = true }).Invoke(branch[0]));
         return test.WhenTrue.And(test.WhenFalse.Not().Or(CreateUncertainty(branch)));
     }
 
-    /// <summary>Returns true for the origin of a builder that configures a part of the pipeline.</summary>
+    /// <summary>Returns true if the call supplies the builder of a pipeline branch to its callback.</summary>
     public static bool IsBranch(Call link) => link.IsCallback && !HostCallbacks.Contains(link.Name);
 
     /// <summary>Adds the shared steps to an entry point.</summary>
@@ -85,7 +85,7 @@ internal sealed class RequestPipeline(WebApplicationModel web)
                     }
                 })));
 
-    /// <summary>Returns the object that a call receives, or one of the source class that it names.</summary>
+    /// <summary>Returns the source object passed to the call, or else a new instance of the source class that it names.</summary>
     public static Value GetObject(Call call, CallScope scope)
     {
         var given = call.Values.OfType<Instance>().FirstOrDefault(instance => instance.Type is { IsSource: true });
@@ -96,7 +96,10 @@ internal sealed class RequestPipeline(WebApplicationModel web)
     private static Condition CreateUncertainty(Call call) =>
         Condition.Test(new(VariableKind.Choice, $"{call.Syntax.SyntaxTree.FilePath}:{call.Syntax.Span}", SomeRequests));
 
-    /// <summary>A branch that does not rejoin the pipeline serves only the routes that are mapped in it.</summary>
+    /// <summary>
+    /// Returns true if the middleware applies to the entry point. A branch that does not rejoin the pipeline serves only the
+    /// routes that are mapped in it.
+    /// </summary>
     private static bool IsInBranchOf(Call middleware, Entry entry) =>
         middleware
             .GetChain()

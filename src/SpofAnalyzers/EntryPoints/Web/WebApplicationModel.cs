@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>What the startup code has configured in ASP.NET Core, for the classes that find routes.</summary>
+/// <summary>Represents the ASP.NET Core configuration from the startup code, shared by the route finders.</summary>
 internal sealed class WebApplicationModel
 {
     private static readonly HashSet<string> Applications = ["WebApplication", "IApplicationBuilder", "IEndpointRouteBuilder"];
@@ -47,8 +47,8 @@ internal sealed class WebApplicationModel
             .Aggregate("", (inner, link) => RouteNames.Join(GetTemplate(link), inner));
 
     /// <summary>
-    /// Returns the calls that map a kind of endpoint. If there is none, but a library without a model configures the
-    /// application, the result is one null: that library can map them.
+    /// Returns the calls that map a kind of endpoint. If there are none but an unmodeled library configures the application,
+    /// returns a single null element, because that library may map them.
     /// </summary>
     public IReadOnlyList<Call?> GetMappings(params string[] names)
     {
@@ -56,7 +56,9 @@ internal sealed class WebApplicationModel
         return calls.Count == 0 && _hasUnknownMappings ? [null] : calls;
     }
 
-    /// <summary>Returns the calls, such as <c>RequireAuthorization</c>, that apply to a mapping or to one of its groups.</summary>
+    /// <summary>
+    /// Returns the calls, such as <c>RequireAuthorization</c>, that apply to a mapping or to one of its groups.
+    /// </summary>
     public List<Call> GetConventions(Call? mapping) =>
         [.. (mapping?.GetChain() ?? []).SelectMany(link => _conventions[link]).Distinct()];
 
@@ -86,7 +88,7 @@ internal sealed class WebApplicationModel
         return entry;
     }
 
-    /// <summary>Adds the path base to the name of a route, and removes what can be a secret.</summary>
+    /// <summary>Adds the path base to the name of a route and redacts possible secrets.</summary>
     public Entry CompleteName(Entry entry)
     {
         if (

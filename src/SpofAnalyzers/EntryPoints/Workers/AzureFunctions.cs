@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Azure Functions, by the trigger on one of their parameters. Routes have the default prefix of <c>host.json</c>.</summary>
+/// <summary>Finds Azure Functions by their trigger attributes. Routes use the default prefix of <c>host.json</c>.</summary>
 internal static class AzureFunctions
 {
     public static List<Entry> Find(CallGraph graph) =>

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Consumers and jobs: those that library models describe, and those of a message bus that the application implements.</summary>
+/// <summary>Finds the consumers and jobs that library models describe, and the consumers of custom message buses.</summary>
 internal static class Consumers
 {
     private static readonly string[] Subscriptions = ["Subscribe", "SubscribeAsync", "SubscribeDynamic", "AddSubscription"];
@@ -69,7 +69,7 @@ internal static class Consumers
             )
             .SelectMany(contract => graph.Types.GetImplementations(contract));
 
-    /// <summary>Returns the handlers that code names together with their message: <c>bus.Subscribe&lt;OrderPaid, OrderPaidHandler&gt;()</c>.</summary>
+    /// <summary>Returns the handlers named in calls such as <c>bus.Subscribe&lt;OrderPaid, OrderPaidHandler&gt;()</c>.</summary>
     private static IEnumerable<ClosedType> FindSubscribers(CallGraph graph) =>
         from invocation in Subscriptions.SelectMany(graph.Program.GetInvocations)
         let name = new Call(CallKind.Method, "", invocation).NameSyntax as GenericNameSyntax
@@ -107,7 +107,7 @@ internal static class Consumers
         return new(worker.Category, GetName(worker.Category, worker.Name), scope);
     }
 
-    /// <summary>The methods that handle one kind of work. A consumer without a server receives from any broker of the program.</summary>
+    /// <summary>Describes a consumer or job. A consumer without a server may receive from any broker of the program.</summary>
     private sealed record Worker(
         string Name,
         ClosedType Type,

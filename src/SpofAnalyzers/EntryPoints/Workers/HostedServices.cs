@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Hosted services. The host awaits their <c>StartAsync</c>, so it belongs to the startup. What keeps running is background work.</summary>
+/// <summary>
+/// Finds hosted services. The host awaits <c>StartAsync</c>, so that method is part of startup. Code that keeps running afterward
+/// is background work.
+/// </summary>
 internal static class HostedServices
 {
     private static readonly string[] StartMethods = ["StartingAsync", "StartAsync", "StartedAsync"];

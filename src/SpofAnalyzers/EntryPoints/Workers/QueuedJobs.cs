@@ -1,11 +1,14 @@
 namespace SpofAnalyzers.EntryPoints;
 
-/// <summary>Jobs that code stores as an expression: <c>jobs.Enqueue&lt;Reminder&gt;(r =&gt; r.SendAsync(id))</c>. Each requires the store.</summary>
+/// <summary>
+/// Finds jobs that are queued as expressions: <c>jobs.Enqueue&lt;Reminder&gt;(r =&gt; r.SendAsync(id))</c>. Each job depends on
+/// the job store.
+/// </summary>
 internal static class QueuedJobs
 {
     public static string[] MethodNames { get; } = ["Enqueue", "Schedule", "AddOrUpdate", "ContinueJobWith"];
 
-    /// <summary>Returns the jobs that the evaluated code stores, including those that other jobs store.</summary>
+    /// <summary>Returns the jobs that the evaluated code queues, including those that other jobs queue.</summary>
     public static List<Entry> Find(CallGraph graph)
     {
         var entries = new Dictionary<string, Entry>(StringComparer.Ordinal);
@@ -34,7 +37,7 @@ internal static class QueuedJobs
         return [.. entries.Values];
     }
 
-    /// <summary>The lambda of an unbound call discards its task, so the method that it names is called instead.</summary>
+    /// <summary>Evaluates a job. An unbound lambda would discard its task, so the method in it is called directly.</summary>
     private static void Run(Call call, Closure job, CallScope scope)
     {
         var owner = call.TypeArguments is [var type] ? Handlers.Create(type, scope, isWorker: true) : Value.Unknown;

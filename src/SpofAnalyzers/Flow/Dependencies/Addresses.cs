@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Finds the part of a value that names a server.</summary>
+/// <summary>Finds the server address in an abstract value.</summary>
 internal static class Addresses
 {
     private static readonly Regex BeforeHost = new(
@@ -25,7 +25,7 @@ internal static class Addresses
     /// <summary>Returns true for a property through which a client receives its address.</summary>
     public static bool IsAddressMember(string name) => Members.Contains(name);
 
-    /// <summary>Returns the settings and literals that a value can name a server by, with their conditions.</summary>
+    /// <summary>Returns the settings and literals in a value that can be a server address, with their conditions.</summary>
     public static IReadOnlyList<Option> Find(Value? value) =>
         [
             .. from option in TextIntrinsics.RemoveDefaults(value ?? Value.Unknown).GetOptions()
@@ -37,7 +37,7 @@ internal static class Addresses
             },
         ];
 
-    /// <summary>Returns the address that a builder or options object of a library was given; null if it has none.</summary>
+    /// <summary>Returns the address that is set on a library's builder or options object, or null.</summary>
     public static Value? FindInObject(Value value) =>
         value is Instance instance
             ? Members
@@ -47,7 +47,7 @@ internal static class Addresses
                 .FirstOrDefault(member => Find(member).Count > 0)
             : null;
 
-    /// <summary>Returns true if a dependency of the facts has an address.</summary>
+    /// <summary>Returns true if the address matches a configuration key or host of the dependency.</summary>
     public static bool Matches(RemoteDependency dependency, Value address)
     {
         if (address is not Setting setting)
@@ -80,12 +80,13 @@ internal static class Addresses
             };
         }
 
+        var otherwise = setting.Fallback is Setting other ? ToFact(other, location) : null;
         return new()
         {
             Source = setting.IsEnvironmentVariable ? AddressSource.EnvironmentVariable : AddressSource.ConfigurationKey,
             Key = setting.Key,
             Text = setting.Fallback?.AsString,
-            Otherwise = setting.Fallback is Setting other ? ToFact(other, location) : null,
+            Otherwise = otherwise,
             Location = location,
         };
     }
@@ -117,7 +118,7 @@ internal static class Addresses
             }
         }
 
-        // A literal start names the host only if the host ends in it.
+        // A literal prefix identifies the host only if it contains the complete host name.
         var endsHost = parts[0].AsString is { } start && (start.Split('/').Length > 3 || start.Contains(';'));
         return endsHost ? parts[0] : parts[0] as Setting;
     }

@@ -1,20 +1,20 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>A dependency with the condition under which a connection leads to it.</summary>
+/// <summary>Represents a dependency and the condition under which a connection leads to it.</summary>
 internal sealed record Target(RemoteDependency Dependency, Condition Condition);
 
 /// <summary>
-/// What the clients of one server share. Its dependencies are resolved after all code has been evaluated, because startup code
-/// can use a client before the callback that sets its address has run.
+/// Represents the connection that the clients of one server share. Its dependencies are resolved after all code has been
+/// evaluated, because startup code can use a client before the callback that sets its address has run.
 /// </summary>
-/// <param name="candidates">The dependencies that the facts have found for its creation or its type.</param>
+/// <param name="candidates">The dependencies that fact extraction found for the client's creation or type.</param>
 internal sealed class Connection(IReadOnlyList<RemoteDependency> candidates)
 {
     private readonly Dictionary<int, Instance> _clients = [];
 
     public IReadOnlyList<RemoteDependency> Candidates { get; } = candidates;
 
-    /// <summary>The kind of server; null if only the type of the client is known, and the facts have no dependency for it.</summary>
+    /// <summary>The kind of server, or null if only the client's type is known and no dependency matches it.</summary>
     public Server? Server { get; init; } = candidates.FirstOrDefault()?.Server;
 
     /// <summary>The type by which code has obtained the client; null if its creation was evaluated.</summary>
@@ -26,10 +26,10 @@ internal sealed class Connection(IReadOnlyList<RemoteDependency> candidates)
     /// <summary>The call that creates or registers the client; null if only its type is known.</summary>
     public Call? Creation { get; init; }
 
-    /// <summary>Supplies the dependencies of a connection that no client of the facts stands for; null for others.</summary>
+    /// <summary>Supplies the dependencies if the connection does not correspond to a declared client; otherwise, null.</summary>
     public Func<IReadOnlyList<Target>>? Resolve { get; init; }
 
-    /// <summary>The address that code has given to the client; null if it is unknown.</summary>
+    /// <summary>The address that code sets on the client, or null if it is unknown.</summary>
     public Value? Address { get; set; }
 
     /// <summary>The calls that add message handlers to an HTTP client.</summary>
@@ -42,20 +42,22 @@ internal sealed class Connection(IReadOnlyList<RemoteDependency> candidates)
     public static Connection To(RemoteDependency dependency) =>
         new([dependency]) { Resolve = () => [new(dependency, Condition.True)] };
 
-    /// <summary>Returns the object that stands for all clients of a type that use this connection.</summary>
+    /// <summary>Returns the placeholder object that represents all clients of a type that use this connection.</summary>
     public Instance GetClient(ClosedType? type) =>
         _clients.GetOrAdd(type?.Id ?? -1, _ => new(type) { Connection = this, IsPlaceholder = true });
 }
 
-/// <summary>A call that leaves the process.</summary>
-/// <param name="Connection">The connection of its client.</param>
-/// <param name="Site">The call.</param>
+/// <summary>Represents a call that leaves the process.</summary>
+/// <param name="Connection">The connection of the client that makes the call.</param>
+/// <param name="Site">The syntax of the call.</param>
 internal sealed record RemoteCall(Connection Connection, SyntaxNode Site)
 {
     /// <summary>The URL of an HTTP request; null for other calls.</summary>
     public Value? Url { get; init; }
 
-    /// <summary>The route of the called program, such as <c>GET /orders/{id}</c> or <c>grpc Place</c>; null if it is unknown.</summary>
+    /// <summary>
+    /// The route of the called program, such as <c>GET /orders/{id}</c> or <c>grpc Place</c>; null if it is unknown.
+    /// </summary>
     public string? Route { get; init; }
 
     /// <summary>The result with which the call reports an outage; null if it throws.</summary>

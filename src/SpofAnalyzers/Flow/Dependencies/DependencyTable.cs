@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Joins the value flow with the facts. The facts know where clients are created and what they are; the value flow knows which
-/// client a call uses, under which settings it is created, and addresses that only the calling context shows.
+/// Matches the interpreter's calls to the dependencies from fact extraction. The facts record where clients are created and their
+/// kind. The interpreter adds which client a call uses, the settings that select it, and context-dependent addresses.
 /// </summary>
 internal sealed class DependencyTable
 {
@@ -18,9 +18,9 @@ internal sealed class DependencyTable
     private readonly List<Connection> _created = [];
     private readonly string _idPrefix;
 
-    /// <param name="dependencies">The dependencies that the facts have found.</param>
+    /// <param name="dependencies">The dependencies that fact extraction found.</param>
     /// <param name="models">The library models.</param>
-    /// <param name="idPrefix">The start of the ID of a dependency that only the value flow finds.</param>
+    /// <param name="idPrefix">The ID prefix for dependencies that only the interpreter finds.</param>
     public DependencyTable(IReadOnlyList<RemoteDependency> dependencies, LibraryModels models, string idPrefix = "")
     {
         Declared = dependencies;
@@ -44,7 +44,7 @@ internal sealed class DependencyTable
 
     public LibraryModels Models { get; }
 
-    /// <summary>The dependencies that the value flow has added.</summary>
+    /// <summary>The dependencies that the interpreter found in addition to the declared ones.</summary>
     public IEnumerable<RemoteDependency> Added => _added.Values;
 
     /// <summary>Returns the dependencies whose client a call creates or registers.</summary>
@@ -54,7 +54,7 @@ internal sealed class DependencyTable
             ? [.. _byCreation[(call.Syntax.SyntaxTree, call.NameSyntax.SpanStart)]]
             : Array.Empty<RemoteDependency>();
 
-    /// <summary>Returns the dependencies to which the facts attribute a call.</summary>
+    /// <summary>Returns the dependencies to which fact extraction attributed the call.</summary>
     public IReadOnlyList<RemoteDependency> FindCalledBy(SyntaxNode site)
     {
         if (site is not InvocationExpressionSyntax || _byCall.Count == 0)
@@ -62,14 +62,14 @@ internal sealed class DependencyTable
             return Array.Empty<RemoteDependency>();
         }
 
-        // All calls of a chain start at one position.
+        // All calls in a fluent chain start at the same position, so the name or the end of the span tells them apart.
         var name = new Call(CallKind.Method, "", site).NameSyntax;
         var byName = name == site ? [] : _byCall[(site.SyntaxTree, name.SpanStart)];
         var bySpan = _byCall[(site.SyntaxTree, site.SpanStart)].Where(call => call.End == site.Span.End);
         return [.. byName.Concat(bySpan).Select(call => call.Dependency).Distinct()];
     }
 
-    /// <summary>Returns the connection of a call that a model lists as remote although its library is a project of the solution.</summary>
+    /// <summary>Returns the connection for a call that a library model lists as remote, if that library is in source.</summary>
     public Connection? FindModeledSource(Call call)
     {
         if (call is not { Kind: CallKind.Method, ReceiverType: { IsSource: true } type })
@@ -91,7 +91,7 @@ internal sealed class DependencyTable
     /// <summary>Returns the connection that a call has created; null if it creates none.</summary>
     public Connection? FindCreation(Call call) => _created.Find(connection => connection.Creation == call);
 
-    /// <summary>Declares that some library types call the server of another type, as a user manager calls that of its context.</summary>
+    /// <summary>Records that the library types use the target type's server, as <c>UserManager</c> uses its context's.</summary>
     public void AddAlias(IEnumerable<string> typeNames, ClosedType target)
     {
         foreach (var name in typeNames)
@@ -121,7 +121,9 @@ internal sealed class DependencyTable
             "the messages may come from any of several brokers"
         );
 
-    /// <summary>Returns the condition under which a dependency is registered; true if no registration of it was evaluated.</summary>
+    /// <summary>
+    /// Returns the condition under which a dependency is registered; true if no registration of it was evaluated.
+    /// </summary>
     public Condition GetRegistrationCondition(RemoteDependency dependency)
     {
         var creations = _created
@@ -140,7 +142,7 @@ internal sealed class DependencyTable
             ?? (connection.ServiceType is { } type ? GetTargetsOfType(connection, type) : Refine(connection))
         );
 
-    /// <summary>Adds a dependency that the facts do not have. Returns the existing one if its ID is taken.</summary>
+    /// <summary>Adds a dependency that fact extraction did not find. Returns the existing one if its ID is taken.</summary>
     public RemoteDependency Add(RemoteDependency dependency) => _added.GetOrAdd(dependency.Id, _ => dependency);
 
     private static string DescribeAddress(RemoteDependency dependency) =>
@@ -154,7 +156,7 @@ internal sealed class DependencyTable
         var groups = targets.GroupBy(target => DescribeAddress(target.Dependency)).ToList();
         if (groups.Count == 1)
         {
-            // Code that uses a client has one, so a branch around its only registration is taken.
+            // Code that uses a client must have one, so assume that any branch around its only registration is taken.
             return targets.ConvertAll(target => target with { Condition = target.Condition.GetPossibleSettings() });
         }
 
@@ -184,7 +186,7 @@ internal sealed class DependencyTable
 
     private Connection? CreateForType(ClosedType type, Value? key)
     {
-        // A source class is a client through its base classes. An interface can have the name of another library's client.
+        // For a source class, only base classes count: an interface can have the same name as another library's client.
         var related = type.IsSource
             ? type.Supertypes.Where(supertype => supertype == type || !supertype.IsInterface)
             : type.Supertypes;
@@ -220,7 +222,7 @@ internal sealed class DependencyTable
 
     private List<Target> GetTargetsOfType(Connection connection, ClosedType type)
     {
-        // The registration of a context names its class, even if a generic helper makes it.
+        // The registration of a DbContext names its class, even if a generic helper registers it.
         var configured = _created.FindAll(created =>
             type.IsSource && GetConfiguredTypes(created).Any(owner => owner.IsSource && owner.IsSubtypeOf(type))
         );
@@ -247,7 +249,9 @@ internal sealed class DependencyTable
         return Choose(candidates, connection.ServiceKey, SeveralReason);
     }
 
-    /// <summary>Prefers the candidates whose creation was evaluated, and among those the ones that startup code registers.</summary>
+    /// <summary>
+    /// Prefers the candidates whose creation was evaluated, and among those the ones that startup code registers.
+    /// </summary>
     private List<Target> Choose(IReadOnlyList<RemoteDependency> candidates, Value? key, string reason)
     {
         var created = _created.FindAll(connection => connection.Candidates.Any(candidates.Contains));
@@ -284,7 +288,7 @@ internal sealed class DependencyTable
         ];
     }
 
-    /// <summary>Returns the candidate with an address, or a copy of the first candidate that has it.</summary>
+    /// <summary>Returns the candidate that has the address, or else a copy of the first candidate with that address.</summary>
     private RemoteDependency Refine(IReadOnlyList<RemoteDependency> candidates, Value address, Server server, SyntaxNode? site)
     {
         if (candidates.FirstOrDefault(candidate => Addresses.Matches(candidate, address)) is { } match)
@@ -300,13 +304,18 @@ internal sealed class DependencyTable
         }
 
         var source = template ?? CreateUndeclared(server, site!);
+        if (names.Length == 0)
+        {
+            return Add(source with { Template = template, Addresses = names });
+        }
+
         return Add(
             source with
             {
-                Id = names.Length == 0 ? source.Id : $"{source.Id}@{string.Join(",", names)}",
+                Id = $"{source.Id}@{string.Join(",", names)}",
                 Template = template,
                 Addresses = names,
-                Address = names.Length == 0 ? source.Address : Addresses.ToFact(address, site?.GetLocation() ?? source.CreatedAt),
+                Address = Addresses.ToFact(address, site?.GetLocation() ?? source.CreatedAt),
             }
         );
     }
@@ -370,7 +379,7 @@ internal sealed class DependencyTable
             : [new(Add(CreateUndeclared(connection.Server!, call.Site)), Condition.True)];
     }
 
-    /// <summary>A hedging handler sends one call to several hosts, for which the facts have one dependency each.</summary>
+    /// <summary>Returns one target per host if a hedging handler sends the call to several hosts.</summary>
     private static IEnumerable<Target> WithHedgedHosts(Target target, IReadOnlyList<RemoteDependency> called)
     {
         var siblings = called.Where(other => other.CreatedAt == target.Dependency.CreatedAt).ToList();

@@ -1,18 +1,18 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>A server that the program calls, as the facts describe it or as the value flow has refined it.</summary>
-/// <param name="Id">Identifies it within the scan.</param>
+/// <summary>Represents a server that the program calls, as found by fact extraction or refined by the interpreter.</summary>
+/// <param name="Id">The identifier, unique within the scan.</param>
 /// <param name="Server">The kind of server.</param>
-/// <param name="CreatedAt">Where its client is created or registered.</param>
+/// <param name="CreatedAt">The location where the client is created or registered.</param>
 internal sealed record RemoteDependency(string Id, Server Server, Location CreatedAt)
 {
-    /// <summary>The simple names of the types whose members call it.</summary>
+    /// <summary>The simple names of the types whose members call the server.</summary>
     public IReadOnlyCollection<string> TypeNames { get; init; } = [];
 
-    /// <summary>The calls that the facts attribute to it.</summary>
+    /// <summary>The locations of the calls that fact extraction attributed to the dependency.</summary>
     public IReadOnlyList<Location> Calls { get; init; } = [];
 
-    /// <summary>The configuration key and the hosts of its address; empty if the facts show none.</summary>
+    /// <summary>The configuration key and the hosts of the server's address. Empty if they are unknown.</summary>
     public IReadOnlyCollection<string> Addresses { get; init; } = [];
 
     /// <summary>The library of its client; null for HTTP and gRPC clients.</summary>
@@ -24,19 +24,19 @@ internal sealed record RemoteDependency(string Id, Server Server, Location Creat
     /// <summary>True for the database of an Entity Framework Core context.</summary>
     public bool IsContext { get; init; }
 
-    /// <summary>True if <see cref="TypeNames"/> are types of a library. A source type with such a name is another type.</summary>
+    /// <summary>True if <see cref="TypeNames"/> are library types, so that source types of the same name do not match.</summary>
     public bool HasLibraryTypes { get; init; }
 
     /// <summary>True if creating the client succeeds without the server.</summary>
     public bool ConnectsLater { get; init; }
 
-    /// <summary>True if a client integration of Aspire registers it.</summary>
+    /// <summary>True if an Aspire client integration registers the client.</summary>
     public bool IsOfIntegration { get; init; }
 
-    /// <summary>The dependency of the facts that this one refines; null for all others.</summary>
+    /// <summary>The declared dependency that this one refines, or null.</summary>
     public RemoteDependency? Template { get; init; }
 
-    /// <summary>The address that the value flow has found; null for a dependency of the facts.</summary>
+    /// <summary>The address that the interpreter found, or null for a declared dependency.</summary>
     public AddressFact? Address { get; init; }
 
     public bool IsBroker => Server.Kind == ServerKind.Broker;

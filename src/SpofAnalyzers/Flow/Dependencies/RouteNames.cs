@@ -16,7 +16,7 @@ internal static class RouteNames
             ? name.Substring(0, name.Length - suffix.Length)
             : name;
 
-    /// <summary>Removes what can be a secret: segments that are not words, the query, and the defaults and arguments of parameters.</summary>
+    /// <summary>Removes possible secrets: non-word segments, the query, and the defaults and arguments of parameters.</summary>
     public static string Redact(string name)
     {
         var end = name.IndexOf(HandlerQuery, StringComparison.Ordinal);

@@ -21,7 +21,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
     /// <summary>Counts the changes to all summaries.</summary>
     private int _version;
 
-    /// <summary>Returns how a node ends for each dependency that it reaches.</summary>
+    /// <summary>Returns the outcome of the node for an outage of each dependency that it reaches.</summary>
     public IReadOnlyDictionary<Outage, OutageDetails> GetOutages(CallNode node)
     {
         if (!_summaries.ContainsKey(node))
@@ -92,8 +92,8 @@ internal sealed class ExceptionFlow(CallGraph graph)
         exits.Aggregate(Condition.False, (any, exit) => any.Or(exit.Condition.GetPossibleSettings()));
 
     /// <summary>
-    /// The work fails if no path continues. Errors that have other causes, such as invalid input, do not count against a path
-    /// that does continue.
+    /// Classifies the exits of a failure pass. The body fails if no path continues. Errors with other causes, such as invalid
+    /// input, are ignored if some path continues.
     /// </summary>
     public static IEnumerable<Outcome> Classify(CallNode node, FailureScenario scenario)
     {
@@ -122,10 +122,11 @@ internal sealed class ExceptionFlow(CallGraph graph)
             null => Leave(node, new(ValueList<ClosedType>.Empty, IsOutage: false)),
             var result => MarkAsFailureResult(result),
         };
+        var undecidedReason = scenario.IsAbandoned ? null : UndecidedReason;
         return
         [
             new(failure, continues.Not()),
-            new(failure, continues.And(mayFail)) { UnknownReason = scenario.IsAbandoned ? null : UndecidedReason },
+            new(failure, continues.And(mayFail)) { UnknownReason = undecidedReason },
             new(scenario.IsAbandoned ? Outage.Abandoned : GetFallback(exits[false]), continues.And(mayFail.Not())),
         ];
     }
@@ -152,7 +153,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
         return result;
     }
 
-    /// <summary>Computes the outages of all nodes that one reaches, callees first. Recursion is iterated until nothing changes.</summary>
+    /// <summary>Computes the outages of all nodes reachable from the root, callees first, iterating to a fixed point.</summary>
     private void Solve(CallNode root)
     {
         var order = SortCalleesFirst(root, out var hasCycles);
@@ -220,7 +221,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
         }
     }
 
-    /// <summary>Returns the version of the last change behind an edge. A failure pass can add edges to callees that are not solved.</summary>
+    /// <summary>Returns the version of the callee's last change, or 0 for a remote call or an unsolved callee.</summary>
     private int GetLastChange(CallEdge edge) =>
         edge.Callee is { } callee && _summaries.TryGetValue(callee, out var summary) ? summary.ChangedAt : 0;
 
@@ -246,7 +247,7 @@ internal sealed class ExceptionFlow(CallGraph graph)
             details = details with { Reason = HandledReason };
         }
 
-        // An unresolved call matters only as long as its failure can end the work.
+        // An unresolved call matters only while its failure can still fail the caller.
         var isRelevant = outage.Dependency is not null || outage.Effect is not Marker;
         if (isRelevant && !condition.IsFalse)
         {
@@ -384,7 +385,9 @@ internal sealed class ExceptionFlow(CallGraph graph)
         static Value AsMarker(Value value) => value as Marker ?? Outage.Handled;
     }
 
-    /// <summary>Returns the effect of a dependency on a call; <see cref="PossibleFailure"/> if that is unknown, and null if it has none.</summary>
+    /// <summary>
+    /// Returns the effect of the dependency's outage on a call: <see cref="PossibleFailure"/> if it is unknown, or null for none.
+    /// </summary>
     private Value? FindEffect(List<CallEdge> edges, RemoteDependency? dependency)
     {
         if (dependency is null)
@@ -410,19 +413,19 @@ internal sealed class ExceptionFlow(CallGraph graph)
     {
         public Dictionary<Outage, OutageDetails> Outages { get; } = [];
 
-        /// <summary>The version of its last change.</summary>
+        /// <summary>The version at which the outages last changed.</summary>
         public int ChangedAt { get; set; }
 
-        /// <summary>The version up to which it contains the changes of its callees; negative before its first update.</summary>
+        /// <summary>The version up to which changes in callees are included. Negative before the first update.</summary>
         public int UpdatedAt { get; set; } = -1;
     }
 }
 
-/// <summary>How a body ends after one of its calls has failed.</summary>
-/// <param name="Effect">The effect on its caller; see <see cref="Outage.Effect"/>.</param>
-/// <param name="Condition">The settings under which it ends this way.</param>
+/// <summary>Represents how a method body ends after one of its calls has failed.</summary>
+/// <param name="Effect">The effect on the caller. See <see cref="Outage.Effect"/>.</param>
+/// <param name="Condition">The settings under which the body ends this way.</param>
 internal sealed record Outcome(Value Effect, Condition Condition)
 {
-    /// <summary>Why it is unknown whether the body has this effect; null if it has.</summary>
+    /// <summary>The reason that the effect is uncertain, or null if it is certain.</summary>
     public string? UnknownReason { get; init; }
 }

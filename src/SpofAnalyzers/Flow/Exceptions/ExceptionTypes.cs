@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>A property of the exception of an outage. A server that is unavailable sends no error code.</summary>
+/// <summary>Represents the error code of an outage's exception. An unavailable server sends no code of its own.</summary>
 internal sealed record OutageDetail : Value;
 
-/// <summary>Which exceptions an outage causes, and which handlers catch them.</summary>
+/// <summary>Determines which exceptions an outage causes and which handlers catch them.</summary>
 internal static class ExceptionTypes
 {
     private const string WrappedByContext = "System.InvalidOperationException";
@@ -106,7 +106,10 @@ internal static class ExceptionTypes
                     or "OperationCanceledException"
             };
 
-    /// <summary>The base classes of a missing exception are unknown, but its library gives them a common prefix.</summary>
+    /// <summary>
+    /// Returns whether a catch clause matches, or null if unknown. The base classes of an unresolved exception type are unknown,
+    /// so a common name prefix counts as a possible match.
+    /// </summary>
     private static bool? Matches(ClosedType own, ClosedType caught)
     {
         if (own.IsSubtypeOf(caught))

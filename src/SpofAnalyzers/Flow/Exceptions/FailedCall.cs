@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>What the failure of a call does to the function that makes it.</summary>
+/// <summary>Specifies the effect of a failed call on the calling function.</summary>
 internal enum CallOutcome
 {
     /// <summary>No handler catches the exception.</summary>
@@ -16,8 +16,8 @@ internal enum CallOutcome
     Unknown,
 }
 
-/// <summary>How one function continues after one of its calls has failed.</summary>
-/// <param name="Outcome">How the function ends.</param>
+/// <summary>Describes how a function continues after one of its calls has failed.</summary>
+/// <param name="Outcome">The effect of the failure on the function.</param>
 internal sealed record FailedCall(CallOutcome Outcome)
 {
     /// <summary>The catch clauses around the call that run, innermost first.</summary>
@@ -29,6 +29,6 @@ internal sealed record FailedCall(CallOutcome Outcome)
     /// <summary>True if the function repeats the call for as long as it fails.</summary>
     public bool IsEndless { get; init; }
 
-    /// <summary>The fallback result if it can signal the failure: null, false, or an empty string or collection. Otherwise null.</summary>
+    /// <summary>The fallback result if it can signal failure (null, false, an empty string or collection), else null.</summary>
     public Value? Result { get; init; }
 }

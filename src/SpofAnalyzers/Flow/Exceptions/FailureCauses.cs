@@ -3,8 +3,8 @@ using Microsoft.CodeAnalysis.FlowAnalysis;
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Determines which error exits of a failure pass the failure causes. An exit is caused by it if only a handler leads there, or if a
-/// guard tests a variable that the failure affects. Other exits, such as argument checks, also exist without the failure.
+/// Determines which error exits of a failure pass are caused by the failed call: those that only a handler reaches, and those
+/// guarded by a variable that the failure affects. Other exits, such as argument checks, also exist without the failure.
 /// </summary>
 internal sealed class FailureCauses
 {
@@ -59,8 +59,8 @@ internal sealed class FailureCauses
     }
 
     /// <summary>
-    /// Removes the exits of a retry loop that continue. The outage lasts, so a handler that gives up after some attempts does
-    /// give up, before the loop ends by itself.
+    /// Removes the successful exits of a retry loop whose handler rethrows after a number of attempts. The outage is assumed to
+    /// outlast all attempts, so the handler rethrows before the loop ends.
     /// </summary>
     private static void AssumeLastAttempt(ControlFlowGraph graph, FailureScenario scenario)
     {
@@ -212,7 +212,7 @@ internal sealed class FailureCauses
             _ => null,
         };
 
-    /// <summary>Returns the variable that holds an object, or the one from which its members lead to it.</summary>
+    /// <summary>Returns the variable that holds the object, or the variable at the start of its member access chain.</summary>
     private static object? GetOwner(IOperation? operation) =>
         GetVariable(operation) ?? (operation is IMemberReferenceOperation member ? GetOwner(member.Instance) : null);
 

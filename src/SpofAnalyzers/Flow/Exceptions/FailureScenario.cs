@@ -2,18 +2,18 @@ using Microsoft.CodeAnalysis.FlowAnalysis;
 
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The effect on a call of which it is unknown whether the unavailable dependency makes it fail.</summary>
+/// <summary>Represents the effect on a call that may or may not fail because of the unavailable dependency.</summary>
 internal sealed record PossibleFailure : Value;
 
-/// <summary>A way in which a body ends in a failure pass.</summary>
+/// <summary>Represents one exit of a method body in a failure pass.</summary>
 /// <param name="Value">The exception or result.</param>
 /// <param name="Condition">The path condition.</param>
 /// <param name="Block">The block that throws or returns.</param>
 internal sealed record BodyExit(Value Value, Condition Condition, BasicBlock Block);
 
-/// <summary>The input and output of a failure pass: one call of a body fails, and later calls of the same dependency fail too.</summary>
+/// <summary>Holds the input and output of a failure pass, in which one call and all later calls to its dependency fail.</summary>
 /// <param name="start">The call that fails first.</param>
-/// <param name="effect">What it does: it throws a <see cref="Thrown"/> value, or it returns another value.</param>
+/// <param name="effect">The <see cref="Thrown"/> exception that the call throws, or the value that it returns.</param>
 /// <param name="findEffect">Returns the effect on a later call, given its edges; null if it succeeds.</param>
 internal sealed class FailureScenario(FlowPoint start, Value effect, Func<List<CallEdge>, Value?> findEffect)
 {
@@ -27,7 +27,7 @@ internal sealed class FailureScenario(FlowPoint start, Value effect, Func<List<C
     /// <summary>True if a worker continues although it has not done its work.</summary>
     public bool IsAbandoned { get; set; }
 
-    /// <summary>Why the outcome is unknown; null if the pass has followed all paths.</summary>
+    /// <summary>The reason that the outcome is unknown, or null if the pass followed all paths.</summary>
     public string? UnknownReason { get; set; }
 
     /// <summary>The blocks that the pass has reached.</summary>

@@ -21,7 +21,9 @@ internal sealed class LocalExceptionFlow
     /// <summary>Returns the instance that belongs to the compilation.</summary>
     public static LocalExceptionFlow Get(FactContext context) => context.GetOrCreate(c => new LocalExceptionFlow(c));
 
-    /// <summary>Returns the try statements with catch clauses that protect an operation in its function, innermost first.</summary>
+    /// <summary>
+    /// Returns the try statements with catch clauses that protect an operation in its function, innermost first.
+    /// </summary>
     public static IEnumerable<ITryOperation> GetTryStatements(IOperation operation) =>
         operation
             .Ancestors()
@@ -34,8 +36,10 @@ internal sealed class LocalExceptionFlow
 
     /// <summary>Returns how the function continues if a call throws, or if the task that it returns fails.</summary>
     /// <param name="call">The call.</param>
-    /// <param name="exceptions">The full names of the exceptions that it may throw. The one that the earliest handler catches applies.</param>
-    /// <param name="cancellationToken">Stops the analysis.</param>
+    /// <param name="exceptions">
+    /// The full names of the possible exceptions. The one that the earliest handler catches is used.
+    /// </param>
+    /// <param name="cancellationToken">The cancellation token.</param>
     public FailedCall Throw(IOperation call, IReadOnlyList<string> exceptions, CancellationToken cancellationToken)
     {
         if (
@@ -56,13 +60,15 @@ internal sealed class LocalExceptionFlow
         });
     }
 
-    /// <summary>Returns how the function continues if a call returns the <see cref="FailedCall.Result"/> of a failed callee.</summary>
+    /// <summary>
+    /// Returns how the function continues if a call returns the <see cref="FailedCall.Result"/> of a failed callee.
+    /// </summary>
     public CallOutcome Return(IOperation call, Value result, CancellationToken cancellationToken) =>
         _returns.GetOrAdd((call, result), _ => new Pass(call, _context, cancellationToken).Run(result).Outcome);
 
     private static bool IsFunction(IOperation operation) => operation is IAnonymousFunctionOperation or ILocalFunctionOperation;
 
-    /// <summary>The interpreter for one call. It is not shared, so that a result does not depend on the order of the queries.</summary>
+    /// <summary>Runs the interpreter for one call. It is not shared, so results do not depend on the order of queries.</summary>
     private sealed class Pass
     {
         private readonly IOperation _call;
@@ -171,7 +177,10 @@ internal sealed class LocalExceptionFlow
             return outcomes is [{ UnknownReason: null }] ? CallOutcome.Rethrows : CallOutcome.Unknown;
         }
 
-        /// <summary>The contents of a collection are not tracked across functions, so an empty one becomes an unknown value.</summary>
+        /// <summary>
+        /// Returns the fallback result if it can signal failure. An empty collection becomes an unknown value, because the
+        /// contents of collections are not tracked across functions.
+        /// </summary>
         private static Value? GetSignal(FailureScenario scenario) =>
             scenario.Exits.Select(exit => exit.Value).Where(value => !ResultIntrinsics.IsError(value)).Distinct().ToList() switch
             {

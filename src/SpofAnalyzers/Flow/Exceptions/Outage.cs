@@ -1,24 +1,24 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>How a call-graph node ends if a dependency is unavailable.</summary>
+/// <summary>Describes how a call-graph node ends if a dependency is unavailable.</summary>
 /// <param name="Dependency">The dependency; null for a call that could not be resolved.</param>
 /// <param name="Route">The route of the dependency that is called; null if it is unknown.</param>
 /// <param name="Effect">
 /// A <see cref="Thrown"/> exception, <see cref="Handled"/>, <see cref="Abandoned"/>, or the value that the node returns instead.
 /// </param>
-/// <param name="Limit">The strongest need that the path to the call allows.</param>
+/// <param name="Limit">The maximum dependency strength that the path to the call allows.</param>
 internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value Effect, Need Limit)
 {
     /// <summary>The node completes, and its caller cannot tell that something has failed.</summary>
     public static Value Handled { get; } = new Marker(nameof(Handled));
 
-    /// <summary>The node completes, but the background work that it stands for is not done.</summary>
+    /// <summary>The node completes, but its background work is not done.</summary>
     public static Value Abandoned { get; } = new Marker(nameof(Abandoned));
 
     public bool IsFailure => ResultIntrinsics.IsError(Effect);
 }
 
-/// <summary>A path of source locations that ends in a remote call. Paths that meet share their rest.</summary>
+/// <summary>Represents a linked list of source locations that ends in a remote call. Paths can share their tails.</summary>
 internal sealed class CallPath(SyntaxNode first, CallPath? rest)
 {
     private readonly SyntaxNode _first = first;
@@ -36,13 +36,13 @@ internal sealed class CallPath(SyntaxNode first, CallPath? rest)
     }
 }
 
-/// <summary>When and where an <see cref="Outage"/> happens.</summary>
+/// <summary>Holds the condition and the call path of an <see cref="Outage"/>.</summary>
 /// <param name="Condition">The condition under which the call is made.</param>
 /// <param name="Path">The first path that was found.</param>
-/// <param name="Reason">Why the limit is not hard; null if it is.</param>
+/// <param name="Reason">The reason that the dependency is not hard, or null if it is.</param>
 internal sealed record OutageDetails(Condition Condition, CallPath? Path, string? Reason)
 {
-    /// <summary>The condition with the choices between the node's own call targets. If all targets fail, the choice cancels out.</summary>
+    /// <summary>The condition including the choice among the node's call targets, which cancels out if they all fail.</summary>
     public Condition LocalCondition { get; init; } = Condition.False;
 
     /// <summary>Orders the changes of <see cref="Condition"/>, so that a caller processes each change once.</summary>

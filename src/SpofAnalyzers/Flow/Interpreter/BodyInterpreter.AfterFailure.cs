@@ -18,7 +18,7 @@ internal sealed partial class BodyInterpreter
         return _hasFailed && step.Kind == OperationKind.Increment ? FailureCounts.Positive : Value.Unknown;
     }
 
-    /// <summary>Evaluates a call that inspects what the failure has left behind. Returns null for any other call.</summary>
+    /// <summary>Evaluates a call that inspects a failed task or a fallback value. Returns null for any other call.</summary>
     private Value? EvaluateAfterFailure(Call call)
     {
         if (!_hasFailed)
@@ -86,7 +86,9 @@ internal sealed partial class BodyInterpreter
             _ => null,
         };
 
-    /// <summary>Evaluates the lambda of <c>ContinueWith</c> on a failed task. Returns null if only some of its paths fail.</summary>
+    /// <summary>
+    /// Evaluates the lambda of <c>ContinueWith</c> on a failed task. Returns null if only some of its paths fail.
+    /// </summary>
     private Value? RunContinuation(Faulted task, Closure continuation)
     {
         _scenario!.IsContinued = true;
@@ -95,7 +97,9 @@ internal sealed partial class BodyInterpreter
         return result is Thrown ? task : result;
     }
 
-    /// <summary>Evaluates a call that can handle the failed task that it receives. Returns null if its effect is unknown.</summary>
+    /// <summary>
+    /// Evaluates a call that can handle the failed task that it receives. Returns null if its effect is unknown.
+    /// </summary>
     private Value? HandOver(Faulted task, Call call, MethodBody? callee)
     {
         if (callee is not { Method: { } method })
@@ -130,7 +134,9 @@ internal sealed partial class BodyInterpreter
         return result;
     }
 
-    /// <summary>Runs a failure pass over a whole body. Returns its exception or its result; null if it can end in both ways.</summary>
+    /// <summary>
+    /// Runs a failure pass over a whole body. Returns its exception or its result, or null if both are possible.
+    /// </summary>
     private Value? RunWithFailedTask(Faulted task, CallingContext context, bool isContinuation)
     {
         if (_nesting >= InterpreterLimits.Recursion)

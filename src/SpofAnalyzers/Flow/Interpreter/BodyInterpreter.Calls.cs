@@ -3,16 +3,21 @@ namespace SpofAnalyzers.Flow;
 // Turns operations into calls.
 internal sealed partial class BodyInterpreter
 {
-    private CallScope CreateScope(IOperation operation, List<CallEdge>? edges) =>
-        new(_graph, _node, operation.Syntax)
+    private CallScope CreateScope(IOperation operation, List<CallEdge>? edges)
+    {
+        var (condition, startupCondition) = _scenario is null
+            ? (_state.Condition, _context.StartupCondition)
+            : (Condition.True, null);
+        return new(_graph, _node, operation.Syntax)
         {
             Edges = edges,
-            Condition = _scenario is null ? _state.Condition : Condition.True,
-            StartupCondition = _scenario is null ? _context.StartupCondition : null,
+            Condition = condition,
+            StartupCondition = startupCondition,
             IsConditional = _body.IsConditional(_block),
             Iteration = _hasFailed ? CallScope.AfterFailure : _iteration,
             Point = new(_block, _blockState, operation),
         };
+    }
 
     private Value Dispatch(IOperation operation, Call call)
     {
@@ -74,11 +79,12 @@ internal sealed partial class BodyInterpreter
     private Call CreateCall(IOperation operation, IMethodSymbol method, IOperation? instance)
     {
         var declaringType = Close(method.ContainingType);
+        var receiver = instance is null ? null : Evaluate(instance);
         return new(CallKind.Method, method.Name, operation.Syntax)
         {
             Method = method,
             DeclaringType = declaringType,
-            Receiver = instance is null ? null : Evaluate(instance),
+            Receiver = receiver,
             ReceiverType = instance is null ? declaringType : GetStaticType(instance),
             IsVirtual = instance?.Syntax is not BaseExpressionSyntax && method.MethodKind != MethodKind.Constructor,
             TypeArguments = CloseAll(method.TypeArguments),
@@ -166,12 +172,13 @@ internal sealed partial class BodyInterpreter
     {
         var member = (reference.Member as IFieldSymbol)?.CorrespondingTupleField ?? reference.Member;
         var declaringType = Close(member.ContainingType);
+        var receiver = reference.Instance is null ? null : input ?? Evaluate(reference.Instance);
         return new(CallKind.Get, member.Name, reference.Syntax)
         {
             Member = member,
             Method = (member as IPropertySymbol)?.GetMethod,
             DeclaringType = declaringType,
-            Receiver = reference.Instance is null ? null : input ?? Evaluate(reference.Instance),
+            Receiver = receiver,
             ReceiverType = GetStaticType(reference.Instance) ?? Close(reference.ConstrainedToType) ?? declaringType,
             IsVirtual = reference.Instance?.Syntax is not BaseExpressionSyntax,
             Arguments = reference is IPropertyReferenceOperation property ? EvaluateArguments(property.Arguments) : [],

@@ -202,19 +202,21 @@ internal sealed partial class BodyInterpreter
         return effect is null ? result : ApplyEffect(effect);
     }
 
-    /// <summary>Throws an effect that is an exception, and returns any other.</summary>
+    /// <summary>Throws the effect if it is an exception; otherwise, returns it as the result of the call.</summary>
     private Value ApplyEffect(Value effect)
     {
         _thrown = effect as Thrown;
         return _thrown is null ? effect : Value.Unknown;
     }
 
-    /// <summary>Applies a call that always throws or reports an error. The normal pass continues, so that no later call is lost.</summary>
+    /// <summary>
+    /// Applies a call that always throws or reports an error. The normal pass continues, so that no later call is lost.
+    /// </summary>
     private Value ApplyAbort(Value result)
     {
         if (result is not Aborted { Outcome: var outcome })
         {
-            return result is Union ? result.Map(static option => option is Aborted ? Value.Unknown : option) : result;
+            return result is Union ? result.Map(ReplaceAbortWithUnknown) : result;
         }
 
         if (_hasFailed && outcome is Thrown thrown)
@@ -227,6 +229,8 @@ internal sealed partial class BodyInterpreter
         }
 
         return Value.Unknown;
+
+        static Value ReplaceAbortWithUnknown(Value option) => option is Aborted ? Value.Unknown : option;
     }
 
     private Value Await(Value task)
@@ -240,7 +244,7 @@ internal sealed partial class BodyInterpreter
         return task;
     }
 
-    /// <summary>Notes that nothing will observe a task. For a worker, its work is then not done.</summary>
+    /// <summary>Records that a failed task is never observed. In a worker, this marks the work as abandoned.</summary>
     private void Discard(Value task)
     {
         if (_scenario is not null && FindFaulted(task) is not null)

@@ -10,10 +10,7 @@ internal sealed partial class BodyInterpreter
     private static readonly object ResultKey = new();
 
     /// <summary>The analyzers compile against Roslyn 4.8, which does not declare this kind yet.</summary>
-    private static readonly OperationKind? CollectionExpression = Enum.TryParse(
-        nameof(CollectionExpression),
-        out OperationKind kind
-    )
+    private static readonly OperationKind? CollectionExpression = Enum.TryParse("CollectionExpression", out OperationKind kind)
         ? kind
         : null;
 

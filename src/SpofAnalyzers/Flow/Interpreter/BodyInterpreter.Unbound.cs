@@ -52,7 +52,7 @@ internal sealed partial class BodyInterpreter
 
         if (IsInvoked(syntax) && GetMemberName(syntax) is not null)
         {
-            // The method group stands for its receiver.
+            // The method group evaluates to its receiver.
             return Evaluate(operation.ChildOperations.FirstOrDefault());
         }
 
@@ -69,7 +69,7 @@ internal sealed partial class BodyInterpreter
         return CreateUnboundAccess(operation) is { } access ? Dispatch(operation, access) : EvaluateWrapper(operation);
     }
 
-    /// <summary>Evaluates an invalid conversion, enumeration or query, which stands for its first operand.</summary>
+    /// <summary>Evaluates an invalid conversion, enumeration or query to the value of its first operand.</summary>
     private Value EvaluateWrapper(IOperation operation)
     {
         var values = operation.ChildOperations.Select(Evaluate).ToList();
@@ -158,12 +158,14 @@ internal sealed partial class BodyInterpreter
             name is null || (target is { IsImplicit: false } && target.Syntax == invocation.Expression && !IsUnbound(target));
         var isOnThis = !isDelegate && invocation.Expression is SimpleNameSyntax;
         var receiverSyntax = (invocation.Expression as MemberAccessExpressionSyntax)?.Expression;
-        var call = new Call(CallKind.Method, isDelegate ? nameof(Action.Invoke) : name!.Identifier.ValueText, invocation)
+        var methodName = isDelegate ? nameof(Action.Invoke) : name!.Identifier.ValueText;
+        var receiverType = isOnThis
+            ? Close(_body.Method?.ContainingType)
+            : GetWrittenType(receiverSyntax) ?? GetReceiverType(target) ?? (receiver as Instance)?.Type;
+        var call = new Call(CallKind.Method, methodName, invocation)
         {
             Receiver = isOnThis ? _context.This : receiver,
-            ReceiverType = isOnThis
-                ? Close(_body.Method?.ContainingType)
-                : GetWrittenType(receiverSyntax) ?? GetReceiverType(target) ?? (receiver as Instance)?.Type,
+            ReceiverType = receiverType,
             IsVirtual = receiverSyntax is not BaseExpressionSyntax,
             TypeArguments = CloseAll(GetWrittenTypeArguments(name)),
             Arguments = EvaluateUnboundArguments(operation, invocation.ArgumentList),
@@ -180,7 +182,7 @@ internal sealed partial class BodyInterpreter
             _body.Model.GetTypeInfo(argument).Type ?? _graph.Program.UnknownTypeParameter
         );
 
-    /// <summary>Selects a source method for a call whose overload resolution has failed, typically because an argument has a missing type.</summary>
+    /// <summary>Selects a source method after overload resolution has failed, typically because a type is missing.</summary>
     private Call BindCandidate(Call call, InvocationExpressionSyntax invocation)
     {
         var candidates = call.IsDynamic ? [] : GetCandidates(invocation);
@@ -205,11 +207,12 @@ internal sealed partial class BodyInterpreter
             return call with { Receiver = CreateClosure(function), Name = nameof(Action.Invoke) };
         }
 
+        var receiver = selected.IsStatic && !selected.IsExtensionMethod ? null : call.Receiver;
         return call with
         {
             Method = selected,
             DeclaringType = Close(selected.ContainingType),
-            Receiver = selected.IsStatic && !selected.IsExtensionMethod ? null : call.Receiver,
+            Receiver = receiver,
             TypeArguments = call.TypeArguments.IsEmpty
                 ? Overloads.InferTypeArguments(selected, call, _graph.Types)
                 : call.TypeArguments,

@@ -10,7 +10,7 @@ internal sealed partial class BodyInterpreter
 {
     private const string UndecidedReason = "it depends on a condition that could not be evaluated";
 
-    /// <summary>The key of the pseudo-variable that holds what an <see cref="Aborted"/> call has reported.</summary>
+    /// <summary>The key of the pseudo-variable that holds the outcome of an <see cref="Aborted"/> call.</summary>
     private static readonly object AbortedKey = new();
 
     private readonly CallGraph _graph;
@@ -168,7 +168,7 @@ internal sealed partial class BodyInterpreter
             return test;
         }
 
-        // A setting that the code requires selects nothing, because its other value is an error.
+        // A branch that only throws validates a required setting, so the other branch counts as unconditional.
         if (OnlyThrows(block.ConditionalSuccessor!))
         {
             return test with { WhenFalse = Condition.True };
@@ -294,7 +294,7 @@ internal sealed partial class BodyInterpreter
 
         var outerIteration = _iteration;
         FlowState? state = _state;
-        // The unknown element stands for any number of them, so its iteration also has to see its own effects.
+        // An unknown element represents any number of elements, so it is evaluated twice to see its own effects.
         foreach (var element in elements.Concat(elements.Where(element => element.Value.IsUnknown).Take(1)).ToList())
         {
             if (state is null)

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Counters and collection sizes after a failure. Handlers often count their failures and throw later.</summary>
+/// <summary>Models counters and collection sizes after a failure. Handlers often count failures and throw later.</summary>
 internal static class FailureCounts
 {
     /// <summary>A number that is at least 1.</summary>
@@ -19,11 +19,9 @@ internal static class FailureCounts
             return Compare(number, comparison, bound);
         }
 
-        return
-            left == Positive
-            && (bound < 1 || (bound == 1 && comparison is BinaryOperatorKind.GreaterThanOrEqual or BinaryOperatorKind.LessThan))
-            ? Compare(1, comparison, bound)
-            : null;
+        var isDecidedByMinimum =
+            bound < 1 || (bound == 1 && comparison is BinaryOperatorKind.GreaterThanOrEqual or BinaryOperatorKind.LessThan);
+        return left == Positive && isDecidedByMinimum ? Compare(1, comparison, bound) : null;
     }
 
     private static bool? Compare(int left, BinaryOperatorKind comparison, int right) =>

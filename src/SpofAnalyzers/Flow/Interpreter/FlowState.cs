@@ -28,13 +28,15 @@ internal sealed record FlowState(Condition Condition, ImmutableDictionary<object
         return condition.Equals(Condition) ? joined : joined with { Condition = condition };
     }
 
-    /// <summary>Merges the state at the end of a loop body. Data that the loop changes becomes unknown, so that the loop converges.</summary>
+    /// <summary>
+    /// Merges the state at the end of a loop body. Data that the loop changes becomes unknown, so that the loop converges.
+    /// </summary>
     public FlowState Widen(FlowState next) =>
         Merge(next, static (first, second) =>
             Union.Create(first, second.Map(static value => value is Instance or Function or Faulted ? value : Value.Unknown))
         );
 
-    /// <summary>Returns this very state if nothing changes.</summary>
+    /// <summary>Merges the variables of another state. Returns the same instance if nothing changes.</summary>
     private FlowState Merge(FlowState other, Func<Value, Value, Value> merge)
     {
         if (Variables == other.Variables)

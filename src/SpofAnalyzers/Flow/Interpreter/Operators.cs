@@ -16,7 +16,7 @@ internal static class Operators
         return member is null ? Value.Unknown : new EnumMember(member.Name) { Number = content as int? };
     }
 
-    /// <summary>Returns a constant as a setting would spell it; null for any other value. Null is spelled as an empty text.</summary>
+    /// <summary>Formats a constant as a configuration value, with null as "". Returns null for any other value.</summary>
     public static string? GetText(Value value) =>
         value switch
         {
@@ -55,7 +55,7 @@ internal static class Operators
                 _ => Test.Undecided,
             });
 
-    /// <summary>Returns null if a missing supertype leaves the answer open.</summary>
+    /// <summary>Returns whether a type is a subtype of another, or null if a missing supertype makes that unknown.</summary>
     public static bool? IsSubtype(ClosedType type, ClosedType other)
     {
         if (type.IsSubtypeOf(other))
@@ -71,7 +71,9 @@ internal static class Operators
 
     private static Test Decide(bool? result) => Test.From(Value.FromBoolean(result));
 
-    /// <summary>Conditions are written to the result, so they keep only literals that can be the name of a choice.</summary>
+    /// <summary>
+    /// Returns true if the literal may be a secret. Conditions appear in the output, so they must omit secrets.
+    /// </summary>
     private static bool MayBeSecret(Setting setting, string literal)
     {
         var isSwitch = literal.Length == 0 || bool.TryParse(literal, out _);

@@ -1,12 +1,12 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Bounds the calling contexts of a body. The more it has, the less a new one keeps of its arguments.</summary>
+/// <summary>Bounds the number of calling contexts of a method by making the arguments of later ones less precise.</summary>
 internal static class Widening
 {
-    /// <param name="context">A context that the body does not have yet.</param>
-    /// <param name="contexts">The number of contexts that it has.</param>
-    /// <param name="activations">How often it is on the stack.</param>
-    /// <param name="scope">The caller.</param>
+    /// <param name="context">A new calling context for the method.</param>
+    /// <param name="contexts">The number of contexts that the method already has.</param>
+    /// <param name="activations">The number of times that the method is on the call stack.</param>
+    /// <param name="scope">The scope of the caller.</param>
     public static CallingContext Widen(CallingContext context, int contexts, int activations, CallScope scope)
     {
         if (contexts >= InterpreterLimits.Contexts || activations >= InterpreterLimits.Recursion)
@@ -14,7 +14,7 @@ internal static class Widening
             return Apply(context, value => ReduceToType(value, scope));
         }
 
-        // An initializer has to see the very object that it fills, and a mapping helper its route.
+        // An initializer needs the exact object that it fills, and a mapping helper needs its exact route.
         var initializes = context.Body.Method is null or { MethodKind: MethodKind.Constructor };
         var configures = context.StartupCondition is not null && context.Arguments.Append(context.This).Any(IsLibraryObject);
         if (contexts < InterpreterLimits.ExactContexts || initializes || configures)
@@ -25,7 +25,7 @@ internal static class Widening
         return Apply(context, value => WidenData(value, contexts, scope.Types));
     }
 
-    /// <summary>Reduces what a delegate has captured to types, so that a body has a finite number of such delegates.</summary>
+    /// <summary>Widens a delegate's captured values to their types, so that each lambda has finitely many closures.</summary>
     public static Function Reduce(Function function, CallScope scope) =>
         function is Closure closure
             ? new Closure(
@@ -38,7 +38,7 @@ internal static class Widening
 
     /// <summary>Returns true if a value is, or contains, something that can decide which remote calls are made.</summary>
     /// <param name="value">The value.</param>
-    /// <param name="depth">How many nested objects are searched.</param>
+    /// <param name="depth">The depth to which nested objects are searched.</param>
     /// <param name="contexts">The number of contexts that the callee has. With more of them, fewer objects are kept.</param>
     private static bool IsSignificant(Value value, int depth, int contexts) =>
         value switch
@@ -84,7 +84,9 @@ internal static class Widening
             _ => value,
         };
 
-    /// <summary>Widens each alternative of a value. The branches of the caller are merged, because they make every context unique.</summary>
+    /// <summary>
+    /// Widens each alternative of a value. The branches of the caller are merged, because they make every context unique.
+    /// </summary>
     private static Value WidenOptions(Value value, Func<Value, Value> widen) =>
         value is Union union
             ? Union.Create(union.Options.Select(option => new Option(widen(option.Value), MergeBranches(option.Condition))))
@@ -94,7 +96,7 @@ internal static class Widening
     {
         if (value is Function function)
         {
-            // The callee will not see the delegate, so the caller stands in for it.
+            // The callee will not receive the delegate, so its invocation is attributed to the caller.
             var caller = scope.AsCallback().LimitTo(Need.Unknown, "the callback is passed to recursive code");
             scope.Graph.Dispatcher.Delegates.AddInvocation(function, caller);
             return Value.NextStep;

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Creates clients, tracks what derives from them, and recognizes their remote calls.</summary>
+/// <summary>Models the creation of clients, tracks the objects obtained from them, and recognizes their remote calls.</summary>
 internal sealed class ClientIntrinsics : IIntrinsic
 {
-    /// <summary>Members that every object has.</summary>
+    /// <summary>The names of common object and disposal methods, which never call the server.</summary>
     private static readonly HashSet<string> ObjectMembers =
     [
         "Dispose",
@@ -63,7 +63,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
             || call.Name is "Host" or "Connection"
         );
 
-    /// <summary>Returns true for a gRPC client whose generated source is present. It behaves like one of a library.</summary>
+    /// <summary>Returns true for a gRPC client whose generated source is present. It is treated as a library client.</summary>
     public static bool IsGeneratedClient(Instance instance) =>
         instance.Connection is not null && instance.Type?.FindLibraryType("ClientBase") is not null;
 
@@ -77,7 +77,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         }
     }
 
-    /// <summary>Runs the method in which a context can select its database.</summary>
+    /// <summary>Evaluates <c>OnConfiguring</c>, in which a <c>DbContext</c> can select its database.</summary>
     public static void ConfigureContext(Instance instance, CallScope scope)
     {
         if (instance is { Connection.IsContext: true, Type: { } type })
@@ -181,7 +181,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
             call = call with { Condition = scope.Condition.And(owner).And(scope.Graph.ServiceCondition) };
         }
 
-        var marker = scope.Allocate(call with { Name = nameof(Connection) }, null, isExact: false);
+        var marker = scope.Allocate(call with { Name = "Connection" }, null, isExact: false);
         if (marker.Connection is not { } connection)
         {
             marker.Connection = connection = new(declared) { Creation = call, Address = FindAddress(call, table.Models) };
@@ -243,7 +243,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
             .OfType<Value>();
         var address = call.IsBound ? byName.FirstOrDefault() : call[0];
 
-        // A library can take the name of a connection string where it takes the string itself.
+        // Some libraries accept either a connection string or its name in the same parameter.
         return address?.AsString is { } text && IsName(text) ? null : address;
     }
 
@@ -261,14 +261,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
                     && call.Receiver is Instance { IsPlaceholder: false }
                 )
                 {
-                    var value = call.Arguments.Last().Value;
-                    connection.Address =
-                        connection.Address is { } old && scope.IsConditional
-                            ? Union.Create([
-                                new(value, scope.Condition),
-                                new(old, scope.Condition.IsTrue ? Condition.True : scope.Condition.Not()),
-                            ])
-                            : value;
+                    SetAddress(connection, call.Arguments.Last().Value, scope);
                 }
 
                 return Value.Unknown;
@@ -288,6 +281,19 @@ internal sealed class ClientIntrinsics : IIntrinsic
             default:
                 return null;
         }
+    }
+
+    /// <summary>Assigns the address of a connection. After a conditional assignment, the old address remains possible.</summary>
+    private static void SetAddress(Connection connection, Value address, CallScope scope)
+    {
+        if (connection.Address is not { } previous || !scope.IsConditional)
+        {
+            connection.Address = address;
+            return;
+        }
+
+        var keepsPrevious = scope.Condition.IsTrue ? Condition.True : scope.Condition.Not();
+        connection.Address = Union.Create([new(address, scope.Condition), new(previous, keepsPrevious)]);
     }
 
     private static Value EvaluateMethod(Call call, Connection connection, CallScope scope)
@@ -408,7 +414,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
             argument.Value is Closure && (!call.IsBound || LibraryCalls.IsExpressionTree(argument))
         );
 
-    /// <summary>A compiled query of Entity Framework Core is a delegate that queries the context that it receives.</summary>
+    /// <summary>Evaluates the creation or invocation of an EF Core compiled query. Returns null for other calls.</summary>
     private static Value? EvaluateCompiledQuery(Call call, CallScope scope)
     {
         if (call.Name is "CompileQuery" or "CompileAsyncQuery")

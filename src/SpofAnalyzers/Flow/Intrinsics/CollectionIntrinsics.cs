@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Collections and LINQ to Objects, so that lists of services, modules and types keep their elements.</summary>
+/// <summary>Models collections and LINQ to Objects, so that lists of services, modules and types keep their elements.</summary>
 internal sealed class CollectionIntrinsics : IIntrinsic
 {
     private static readonly Element UnknownElement = new(Value.Unknown, Condition.True);
 
-    /// <summary>Returns the elements of a value. One unknown element stands for all that are not known.</summary>
+    /// <summary>Returns the elements of a value. A single unknown element represents all unknown ones.</summary>
     public static List<Element> GetElements(Value value, CallScope scope)
     {
         var elements = new List<Element>();
@@ -72,8 +72,8 @@ internal sealed class CollectionIntrinsics : IIntrinsic
     }
 
     /// <summary>
-    /// Code that has not been evaluated yet can add to a mutable collection. Startup code runs in order, and a registry of types,
-    /// delegates or services that it has filled does not change later.
+    /// Returns true if the collection has no untracked elements. Code that is not yet evaluated can add to a mutable collection,
+    /// but startup code runs in order, and a registry of types, delegates or services that it fills does not change later.
     /// </summary>
     private static bool IsComplete(Value value, CallScope scope)
     {
@@ -89,7 +89,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             || (elements.Count > 0 && (scope.IsStartup || isRegistry || HasFixedSize(collection.Type)));
     }
 
-    /// <summary>An interface is the type of a collection only where a collection expression has created it.</summary>
+    /// <summary>Returns true for an array, or for a collection expression whose target is a read-only interface.</summary>
     private static bool HasFixedSize(ClosedType type) =>
         type.Symbol.TypeKind == TypeKind.Array || type.Name is "IEnumerable" or "IReadOnlyCollection" or "IReadOnlyList";
 
@@ -134,7 +134,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
         return Value.Unknown;
     }
 
-    /// <summary>Adds an element once. After startup, a collection keeps only a limited number of elements and no plain objects.</summary>
+    /// <summary>Adds an element unless present. After startup, only a limited number are tracked, and no plain objects.</summary>
     private static void Insert(Instance collection, Element element, CallScope scope)
     {
         var elements = collection.Elements!;
@@ -194,7 +194,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             _ => call.Callback is null ? null : InvokeForEach(elements, call, scope, result: null),
         };
 
-    /// <summary>Reuses one object for each expression, so that a loop around the query converges.</summary>
+    /// <summary>Creates a query result. Each expression reuses one object, so that a loop around the query converges.</summary>
     private static Instance CreateSequence(IEnumerable<Element> elements, Call call, CallScope scope)
     {
         List<Element> list = [.. elements];

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Microsoft.Extensions.Configuration, environment variables and the host environment.</summary>
+/// <summary>Models Microsoft.Extensions.Configuration, environment variables and the host environment.</summary>
 internal sealed class ConfigurationIntrinsics : IIntrinsic
 {
-    /// <summary>The setting that stands for the name of the host environment.</summary>
+    /// <summary>The configuration key that represents the name of the host environment.</summary>
     public const string EnvironmentKey = "ASPNETCORE_ENVIRONMENT";
 
     public static bool IsConfiguration(ClosedType? type) =>
@@ -39,7 +39,10 @@ internal sealed class ConfigurationIntrinsics : IIntrinsic
     private static bool IsFeatureManager(ClosedType? type) =>
         type is { IsSource: false, Name: "IFeatureManager" or "IFeatureManagerSnapshot" or "IVariantFeatureManager" };
 
-    /// <summary>A flag can be turned on without a deployment, so a call behind a disabled one is unknown instead of absent.</summary>
+    /// <summary>
+    /// Evaluates a feature flag. A flag can be enabled without a deployment, so a call behind a disabled flag is unknown, not
+    /// absent.
+    /// </summary>
     private static Test TestFeature(string flag)
     {
         var setting = new Setting("FeatureManagement:" + flag);

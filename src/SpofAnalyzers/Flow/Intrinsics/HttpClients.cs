@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>HTTP and gRPC clients: <c>IHttpClientFactory</c>, message handlers, and the routes that requests call.</summary>
+/// <summary>Models HTTP and gRPC clients: <c>IHttpClientFactory</c>, message handlers and request routes.</summary>
 internal static class HttpClients
 {
     public const string AddHttpClient = nameof(AddHttpClient);
@@ -10,7 +10,7 @@ internal static class HttpClients
     /// <summary>Returns the route that a request calls, without host and query; null if its path is unknown.</summary>
     public static string? GetRoute(string? verb, Value? url)
     {
-        // A setting at the start is the address.
+        // A setting at the start of the URL is the base address, which is not part of the route.
         url =
             url is TextValue { Parts: [Setting or TextHole, Constant { Content: string rest }, ..] } text
             && (text.Parts[0] is Setting || rest.StartsWith("/api", StringComparison.Ordinal))
@@ -60,10 +60,10 @@ internal static class HttpClients
             _ => null,
         };
 
-    /// <summary>Creates the client that some registrations configure.</summary>
-    /// <param name="registrations">The calls that register it.</param>
+    /// <summary>Attaches a connection to a client and runs the configuration callbacks of its registrations.</summary>
+    /// <param name="registrations">The calls that register the client.</param>
     /// <param name="client">The object that becomes the client.</param>
-    /// <param name="scope">The code that receives it.</param>
+    /// <param name="scope">The scope of the code that receives the client.</param>
     public static Instance Configure(IReadOnlyList<Call> registrations, Instance client, CallScope scope)
     {
         var graph = scope.Graph;
@@ -73,9 +73,10 @@ internal static class HttpClients
                 call.GetChain().Any(link => registrations.Contains(link) || link.Name == "ConfigureHttpClientDefaults")
             )
             .ToLookup(call => call.Name == "ConfigureHttpClient");
+        var server = registrations.Any(registration => registration.Name == "AddGrpcClient") ? Server.Grpc : Server.Http;
         client.Connection = new([.. registrations.SelectMany(graph.Dependencies.FindCreatedBy)])
         {
-            Server = registrations.Any(registration => registration.Name == "AddGrpcClient") ? Server.Grpc : Server.Http,
+            Server = server,
             Creation = registrations.Count > 0 ? registrations[0] : null,
             Handlers = [.. chained[false]],
         };

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Evaluates a call whose target has no source: by an intrinsic, or else by what libraries generally do.</summary>
+/// <summary>Evaluates calls to methods without source, using an intrinsic model or else default assumptions.</summary>
 internal static class LibraryCalls
 {
-    /// <summary>Methods with these prefixes keep their delegates, if startup code calls them.</summary>
+    /// <summary>Name prefixes of the startup methods that store their delegates instead of invoking them immediately.</summary>
     private static readonly string[] SetupPrefixes =
     [
         "Add",
@@ -20,7 +20,7 @@ internal static class LibraryCalls
         "Schedule",
     ];
 
-    /// <summary>A callback that receives one of these is a part of the startup code.</summary>
+    /// <summary>The names of the parameter types that make a callback part of the startup code.</summary>
     private static readonly HashSet<string> HostBuilders =
     [
         "IServiceCollection",
@@ -43,7 +43,7 @@ internal static class LibraryCalls
             }
         && (call.ReceiverType is { IsMissing: false } type ? Hosts.Contains(type.Name) : call.Previous?.Name == "Build");
 
-    /// <summary>Returns true for a call that its caller has to reach in order to succeed: it starts the host or grants access.</summary>
+    /// <summary>Returns true for a call that its caller must reach to succeed: it starts the host or grants access.</summary>
     public static bool IsSuccessCall(Call call) =>
         StartsHost(call) || call is { Name: "Succeed", ReceiverType.Name: "AuthorizationHandlerContext" };
 
@@ -95,7 +95,7 @@ internal static class LibraryCalls
         return result is Aborted ? Value.Unknown : result;
     }
 
-    /// <summary>Returns an object that records which call it comes from, or an unknown value if that has no use.</summary>
+    /// <summary>Returns an object that records the call that created it, or an unknown value if that is not needed.</summary>
     public static Value CreateResult(Call call, ClosedType? type, CallScope scope)
     {
         if (
@@ -127,7 +127,7 @@ internal static class LibraryCalls
         }
         else
         {
-            // It can resolve services, so it runs when all of them are registered.
+            // The callback can resolve services, so it is deferred until all services are registered.
             scope.Graph.Defer(() => inner.Invoke(callback, arguments));
         }
     }
@@ -167,7 +167,9 @@ internal static class LibraryCalls
         return child.IsUnknown ? child : instance.Members[call.Name] = child;
     }
 
-    /// <summary>Returns the name of a static member of a library type, such as a scheme name that a missing package declares.</summary>
+    /// <summary>
+    /// Returns the name of a static member of a library type, such as a scheme name that a missing package declares.
+    /// </summary>
     private static EnumMember? ReadUnresolvedConstant(Call call) =>
         call
             is {
@@ -260,7 +262,9 @@ internal static class LibraryCalls
         return copy;
     }
 
-    /// <summary>An unbound method that is closed over one source type, like a mapper or a deserializer, returns that type.</summary>
+    /// <summary>
+    /// Returns a placeholder for the source type argument of an unbound call, such as a mapper or deserializer.
+    /// </summary>
     private static Instance? FindConvertedObject(Call call, CallScope scope) =>
         call is { IsBound: false, TypeArguments: [.., { IsSource: true } type], Callback: null }
             ? scope.Types.GetPlaceholder(type, isExact: false)
@@ -287,7 +291,7 @@ internal static class LibraryCalls
             : null;
     }
 
-    /// <summary>Tells a callback that configures a library from one that handles requests.</summary>
+    /// <summary>Returns true if the callback configures a library, or false if it handles requests.</summary>
     private static bool IsConfigurationCallback(Call call, Function callback)
     {
         var method = callback.Method;

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Libraries that find source classes by the type of a value: mediators and FluentValidation.</summary>
+/// <summary>Models libraries that select source classes by the type of a value: mediators and FluentValidation.</summary>
 internal sealed class MediatorIntrinsics : IIntrinsic
 {
     private const string UnknownMessageReason = "the message type is known only at run time";
@@ -9,7 +9,9 @@ internal sealed class MediatorIntrinsics : IIntrinsic
     private readonly Dictionary<string, bool> _isMentioned = new(StringComparer.Ordinal);
     private CallNode? _anyRequest;
 
-    /// <summary>Runs the handlers of a notification that is added to a collection. Saving the entity that keeps it publishes it.</summary>
+    /// <summary>
+    /// Runs the handlers of a notification added to a collection, assuming that saving its entity publishes it.
+    /// </summary>
     public static void RaiseDomainEvent(Argument argument, CallScope scope)
     {
         if (argument.Value is Instance { Type.IsSource: true, IsExact: true } message)
@@ -73,7 +75,7 @@ internal sealed class MediatorIntrinsics : IIntrinsic
     private static bool Accepts(ClosedType? parameter, ClosedType? message) =>
         parameter is null || message is null || message.IsSubtypeOf(parameter) || !parameter.IsSource;
 
-    /// <summary>The rules of a validator are lambdas in its constructor, which run when it is created.</summary>
+    /// <summary>Evaluates a validation by constructing the validator, whose rules are lambdas in its constructor.</summary>
     private static Value Validate(ClosedType validator, Call call, CallScope scope)
     {
         var classes = call.Receiver is Instance { Type: { IsSource: true, IsConcrete: true } own }
@@ -153,7 +155,7 @@ internal sealed class MediatorIntrinsics : IIntrinsic
         return RunHandler(requestHandler, mediator, message, scope);
     }
 
-    /// <summary>A behavior runs only if some code names it to the library.</summary>
+    /// <summary>Returns true if code outside the pipeline behavior references it, which is required to register it.</summary>
     private bool IsRegistered(ClosedType behavior, SourceProgram program) =>
         _isMentioned.GetOrAdd(behavior.Name, name =>
             program

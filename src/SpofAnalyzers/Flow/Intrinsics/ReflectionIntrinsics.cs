@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The reflection that startup code and dispatchers commonly use: scanning assemblies, closing types and invoking methods.</summary>
+/// <summary>Models common reflection: scanning assemblies, constructing generic types and invoking methods.</summary>
 internal sealed class ReflectionIntrinsics : IIntrinsic
 {
     public Value? Evaluate(Call call, CallScope scope) =>
@@ -113,7 +113,7 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
         };
     }
 
-    /// <summary>A missing supertype is taken for an interface if its name has the usual form.</summary>
+    /// <summary>Returns true for an interface, or for an unresolved type that is named like one.</summary>
     private static bool IsInterface(ClosedType type) =>
         type.IsInterface || (type.IsMissing && type.Name is ['I', >= 'A' and <= 'Z', ..]);
 
@@ -227,10 +227,10 @@ internal sealed class ReflectionIntrinsics : IIntrinsic
         return scope.Graph.Dispatcher.Dispatch(target, scope);
     }
 
-    /// <summary>An assembly of the program; any of them if the name is null.</summary>
+    /// <summary>Represents an assembly of the program, or any of them if the name is null.</summary>
     private sealed record AssemblyValue(string? Name) : Value;
 
-    /// <summary>A <c>MethodInfo</c>. Its owner is null if it is unknown.</summary>
+    /// <summary>Represents a <c>MethodInfo</c>. The owner is null if it is unknown.</summary>
     private sealed record MethodValue(ClosedType? Owner, string Name) : Value
     {
         public ValueList<ClosedType> TypeArguments { get; init; } = ValueList<ClosedType>.Empty;

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>How code compares a property of the request with a text.</summary>
+/// <summary>Specifies how code compares a property of the request with a string.</summary>
 internal enum RequestTest
 {
     Equal,
@@ -15,7 +15,7 @@ internal sealed record RequestProperty(bool IsPath) : Value
     public static (bool IsPath, RequestTest Test, string Text) Parse(ConditionVariable variable) =>
         (variable.Key[0] == 'P', (RequestTest)(variable.Key[1] - '0'), variable.Key.Substring(2));
 
-    /// <summary>Returns a test that each route decides for itself.</summary>
+    /// <summary>Returns a symbolic test that is later evaluated separately for each route.</summary>
     public Test Test(RequestTest test, string text) =>
         Flow.Test.From(
             Condition.Test(
@@ -24,7 +24,7 @@ internal sealed record RequestProperty(bool IsPath) : Value
         );
 }
 
-/// <summary>Tests of the path and method of the request, by which middleware selects routes.</summary>
+/// <summary>Models the tests of the request's path and HTTP method with which middleware selects routes.</summary>
 internal sealed class RequestIntrinsics : IIntrinsic
 {
     public Value? Evaluate(Call call, CallScope scope)

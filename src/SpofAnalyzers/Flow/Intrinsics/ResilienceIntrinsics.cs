@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Libraries that run a callback and return its result: Polly and caches.</summary>
+/// <summary>Models libraries that run a callback and return its result: Polly and caches.</summary>
 internal sealed class ResilienceIntrinsics : IIntrinsic
 {
     private static readonly Marker FallbackPolicy = new(nameof(FallbackPolicy));
 
-    /// <summary>Invokes the factory of a cache. With FusionCache 2.9.0, only fail-safe replaces a failed factory with a stale entry.</summary>
+    /// <summary>Invokes a cache's factory. In FusionCache 2.9.0, only fail-safe returns a stale entry if it fails.</summary>
     public static Value InvokeFactory(Call call, CallScope scope)
     {
         var program = scope.Graph.Program;

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Error responses, failed results, and the values that code derives from an exception.</summary>
+/// <summary>Models error responses, failed results, and the values that code derives from an exception.</summary>
 internal sealed class ResultIntrinsics : IIntrinsic
 {
     private const int FirstErrorStatus = 400;
@@ -162,7 +162,7 @@ internal sealed class ResultIntrinsics : IIntrinsic
 
     private static bool IsNavigation(string name) => name == "View" || name.StartsWith("Redirect", StringComparison.Ordinal);
 
-    /// <summary>Returns the exception or error with which a call ends the work; null if the work continues.</summary>
+    /// <summary>Returns the exception or error with which the call aborts its caller, or null if the caller continues.</summary>
     private static Value? FindAbort(Call call) =>
         call.Name switch
         {

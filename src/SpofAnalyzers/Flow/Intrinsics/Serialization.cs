@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The code that runs when a response is written: queries, property getters and the methods of result classes.</summary>
+/// <summary>Models the code that runs when a response is written: queries, property getters and result classes.</summary>
 internal static class Serialization
 {
     /// <summary>Methods and classes of ASP.NET Core whose argument is written after the handler has returned.</summary>
@@ -18,7 +18,7 @@ internal static class Serialization
             return false;
         }
 
-        // The handlers around the call have ended before a result is written.
+        // A result is written after the handler returns, so the catch clauses around the call do not apply.
         var writer = isDeferred ? scope with { Point = null } : scope;
         foreach (var argument in call.Values)
         {
@@ -28,10 +28,12 @@ internal static class Serialization
         return true;
     }
 
-    /// <summary>Runs a value that is a query, and the queries and getters of its members.</summary>
+    /// <summary>Models serialization: executes a deferred query, and the queries and getters of an object's members.</summary>
     public static void Write(Value value, CallScope scope) => Write(value, scope.AsCallback(), InterpreterLimits.ObjectDepth);
 
-    /// <summary>Runs a new object of a source class if it is a response. Returns the error if it always writes an error status.</summary>
+    /// <summary>
+    /// Executes a custom action result. Returns the error if it always writes an error status; otherwise, null.
+    /// </summary>
     public static ErrorValue? ExecuteResult(Instance instance, CallScope scope)
     {
         if ((instance.Type!.FindLibraryType("IResult") ?? instance.Type.FindLibraryType("IActionResult")) is null)

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Tasks, nullable values, lazy values, timers and threads.</summary>
+/// <summary>Models tasks, nullable values, lazy values, timers and threads.</summary>
 internal sealed class TaskIntrinsics : IIntrinsic
 {
     private const string FactoryMember = "Factory";

@@ -3,12 +3,12 @@ using System.Text.RegularExpressions;
 
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Strings, URIs and parsing. A converted setting still stands for that setting.</summary>
+/// <summary>Models strings, URIs and parsing. A converted or parsed setting is still tracked as that setting.</summary>
 internal sealed class TextIntrinsics : IIntrinsic
 {
     private static readonly Regex FormatItem = new(@"\{(\d{1,2})[^{}]*\}");
 
-    /// <summary>Replaces a value that has no text with a hole that records its expression.</summary>
+    /// <summary>Converts a value to a string part. A value with unknown text becomes a placeholder for its expression.</summary>
     public static Value ToPart(Value value, SyntaxNode? syntax) =>
         RemoveDefaults(value) switch
         {
@@ -18,7 +18,7 @@ internal sealed class TextIntrinsics : IIntrinsic
             _ => new TextHole(syntax),
         };
 
-    /// <summary>Turns the alternatives that apply only if the setting of another one is not set into the fallback of that setting.</summary>
+    /// <summary>Turns each alternative that applies only when a setting is missing into the fallback of that setting.</summary>
     public static Value RemoveDefaults(Value value)
     {
         if (value is not Union union)
@@ -55,7 +55,7 @@ internal sealed class TextIntrinsics : IIntrinsic
             return error;
         }
 
-        // Only the first choice is kept, because the combinations multiply.
+        // Only the first union is expanded, because the number of combinations grows exponentially.
         var index = parts.FindIndex(part => part is Union);
         if (index < 0)
         {
@@ -74,7 +74,7 @@ internal sealed class TextIntrinsics : IIntrinsic
             _ => null,
         };
 
-    /// <summary>Returns a placeholder for an expression. A literal in it can be a secret, unless it is the key of a setting.</summary>
+    /// <summary>Formats a placeholder for an expression. Hides one with a literal that is not a configuration key.</summary>
     public static string GetHoleName(SyntaxNode? syntax)
     {
         var isSafe = syntax

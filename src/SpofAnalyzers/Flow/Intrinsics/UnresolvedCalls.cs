@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Accounts for calls that the compiler could not bind and that no model describes. They are unknown, never absent.</summary>
+/// <summary>Records unbound calls that no model describes, so that their dependencies are unknown rather than absent.</summary>
 internal static class UnresolvedCalls
 {
     public static void Record(Call call, CallScope scope)
@@ -24,7 +24,7 @@ internal static class UnresolvedCalls
         }
     }
 
-    /// <summary>Returns the missing type or base type of a service, of a new object or of a static method; null for other calls.</summary>
+    /// <summary>Returns the unresolved type or base type of a service, a new object or a static call; otherwise, null.</summary>
     private static ClosedType? FindMissingOwner(Call call, CallScope scope)
     {
         if (

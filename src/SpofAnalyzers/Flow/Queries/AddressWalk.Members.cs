@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The part that knows configuration, environment variables and pass-through members.</summary>
+// Configuration reads, environment variables, and members that pass a value through.
 internal sealed partial class AddressWalk
 {
-    /// <summary>The section that an operation stands for: "" for the root of the configuration, null when it is not known.</summary>
+    /// <summary>Returns the configuration section of an operation: "" for the root, or null if it is unknown.</summary>
     public string? Section(IOperation operation) => _walk.Follow(() => SectionOf(operation.Unwrapped()), null);
 
     private string? SectionOf(IOperation operation)
@@ -40,7 +40,7 @@ internal sealed partial class AddressWalk
         }
     }
 
-    /// <summary>A configuration that nothing narrows is taken for the root; a section that comes from elsewhere has no known name.</summary>
+    /// <summary>Returns "" (the root) for an untraced configuration object, or null for an untraced section.</summary>
     private static string? RootUnlessSection(ITypeSymbol? type) =>
         ConfigurationReads.IsConfiguration(type) && !ConfigurationReads.IsSection(type) ? "" : null;
 
@@ -97,7 +97,7 @@ internal sealed partial class AddressWalk
         return Unknown("the property '" + property.Property.Name + "' is set elsewhere", property);
     }
 
-    /// <summary>The parameter of a record that declares the property; null for all others.</summary>
+    /// <summary>Returns the positional record parameter that declares the property, or null.</summary>
     private static IParameterSymbol? DeclaredBy(IPropertySymbol property) =>
         !property.ContainingType.IsRecord
             ? null
@@ -176,7 +176,7 @@ internal sealed partial class AddressWalk
         return result.Source == AddressSource.Unknown ? RequiredRead(call) ?? result : result;
     }
 
-    /// <summary>Wrappers that fail on a missing value, known by name because they stand in a shared project.</summary>
+    /// <summary>Traces helpers such as <c>GetRequiredValue</c> by name, because they are usually in a shared project.</summary>
     private AddressFact? RequiredRead(IInvocationOperation call)
     {
         var prefix = call.TargetMethod.Name switch
@@ -195,7 +195,7 @@ internal sealed partial class AddressWalk
             : null;
     }
 
-    /// <summary>A method with one return: its value with the arguments in place of the parameters.</summary>
+    /// <summary>Traces the value of a method with a single return, substituting the arguments for its parameters.</summary>
     private AddressFact OwnMethod(IInvocationOperation call)
     {
         if (ReturnedBy(call) is not { } body)
@@ -207,7 +207,10 @@ internal sealed partial class AddressWalk
         return Value(body);
     }
 
-    /// <summary>What the called method returns, once its parameters are known to stand for the arguments; null when it has several returns.</summary>
+    /// <summary>
+    /// Maps the called method's parameters to the arguments and returns its return expression. Returns null if the method can be
+    /// overridden or does not have exactly one return.
+    /// </summary>
     private IOperation? ReturnedBy(IInvocationOperation call)
     {
         var method = (call.TargetMethod.ReducedFrom ?? call.TargetMethod).OriginalDefinition;
@@ -250,10 +253,10 @@ internal sealed partial class AddressWalk
             ? null
             : MemberWrites.WritesInCompilation(_context).Returned(property.OriginalDefinition, _cancellationToken);
 
-    /// <summary>The object before the dot, also of an extension method.</summary>
+    /// <summary>Returns the receiver of an instance method or extension method call.</summary>
     private static IOperation? Receiver(IInvocationOperation call) => call.Receiver()?.Unwrapped();
 
-    /// <summary>The first text argument, which is the key or name.</summary>
+    /// <summary>Returns the constant value of the first string argument, which is the key or name, or null.</summary>
     private string? KeyArgument(IInvocationOperation call)
     {
         foreach (var argument in call.Arguments)

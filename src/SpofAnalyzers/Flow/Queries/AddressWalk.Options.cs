@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The part that knows options classes: the section that one is bound to, and the path of properties down from it.</summary>
+// Options classes: the configuration section that each is bound to, and the property path below it.
 internal sealed partial class AddressWalk
 {
     /// <summary>
-    /// A property of an options class: the key is the section of the class and the path of properties down from it; the default of the
-    /// property is the text.
+    /// Traces a property of an options class. The key is the class's section plus the property path, and the text is the
+    /// property's default value. Returns null if the property does not belong to an options class.
     /// </summary>
     private AddressFact? Option(IPropertyReferenceOperation property)
     {
@@ -16,7 +16,7 @@ internal sealed partial class AddressWalk
         {
             if (OptionsRoot(instance) is var (section, location))
             {
-                return Option(property, section, location, path);
+                return CreateOptionsAddress(property, section, location, path);
             }
 
             if (OptionsClass(instance) is { } type)
@@ -28,7 +28,7 @@ internal sealed partial class AddressWalk
                     );
             }
 
-            // A property may hold an options object of its own, such as the settings of a Startup class; the outermost one counts.
+            // A property can hold an options object, such as the settings of a Startup class. The outermost one is used.
             if (instance is not IPropertyReferenceOperation { Instance: var outer } inner)
             {
                 break;
@@ -43,10 +43,12 @@ internal sealed partial class AddressWalk
             instance = outer?.Unwrapped();
         }
 
-        return byType is { } found ? Option(property, found.Section, found.Location, found.Path) : SetByCallback(property);
+        return byType is { } found
+            ? CreateOptionsAddress(property, found.Section, found.Location, found.Path)
+            : SetByCallback(property);
     }
 
-    /// <summary>The value of an options class that no configuration is bound to and that code sets in one place: <c>Configure&lt;T&gt;(o => o.Url = …)</c>.</summary>
+    /// <summary>Traces an unbound options property that is set once, in <c>Configure&lt;T&gt;(o => o.Url = …)</c>.</summary>
     private AddressFact? SetByCallback(IPropertyReferenceOperation property)
     {
         if (OptionCallbacks.CallbacksInCompilation(_context).Value(property.Property, _cancellationToken) is not { } value)
@@ -58,7 +60,7 @@ internal sealed partial class AddressWalk
         return Value(value);
     }
 
-    /// <summary>A property of an options object that another library reads: the key is the section of the object and the name of the property.</summary>
+    /// <summary>Returns the configuration key of a property that a library reads from a bound options object, or null.</summary>
     public AddressFact? FollowMember(IOperation options, string property) =>
         OptionsRoot(options.Unwrapped()) is var (section, location)
             ? new()
@@ -69,7 +71,7 @@ internal sealed partial class AddressWalk
             }
             : null;
 
-    private AddressFact Option(IPropertyReferenceOperation property, string section, Location location, string path)
+    private AddressFact CreateOptionsAddress(IPropertyReferenceOperation property, string section, Location location, string path)
     {
         _path.Add(location);
         Passed(property.Property);
@@ -81,7 +83,7 @@ internal sealed partial class AddressWalk
             ? null
             : OptionsSections.SectionsInCompilation(_context, _cancellationToken).SectionOfOptions(type, _cancellationToken);
 
-    /// <summary>The section of an expression that yields an options object, or null when it is none or not bound here.</summary>
+    /// <summary>Returns the section that an options object is bound to, or null if this compilation does not bind it.</summary>
     private (string Section, Location Location)? OptionsRoot(IOperation instance)
     {
         if (Reading(instance) is { } read)
@@ -93,7 +95,7 @@ internal sealed partial class AddressWalk
         return SectionOfType(type);
     }
 
-    /// <summary><c>section.Get&lt;T&gt;()</c>, also kept in a local.</summary>
+    /// <summary>Returns the section of a <c>section.Get&lt;T&gt;()</c> call, directly or through a local, or null.</summary>
     private (string Section, Location Location)? Reading(IOperation instance)
     {
         if (instance is ILocalReferenceOperation local && LocalWrites.Single(local) is { } written)
@@ -106,28 +108,35 @@ internal sealed partial class AddressWalk
             instance = coalesce.Value.Unwrapped();
         }
 
-        if (instance is IInvocationOperation { TargetMethod.TypeArguments.Length: 1 } helper && SectionOf(helper) is { } named)
+        if (
+            instance is IInvocationOperation { TargetMethod.TypeArguments.Length: 1 } helper
+            && FindSectionPassedToHelper(helper) is { } named
+        )
         {
             return (named, helper.Syntax.GetLocation());
         }
 
-        return
+        if (
             instance
-                is IInvocationOperation
+                is not IInvocationOperation
                 {
                     TargetMethod: { Name: "Get" or "GetValue", ContainingType.Name: "ConfigurationBinder" }
                 } call
-            && Receiver(call) is { } receiver
-            && Section(receiver) is { } section
-            ? (
-                ConfigurationReads.Join(section, call.TargetMethod.Name == "GetValue" ? KeyArgument(call) : null),
-                call.Syntax.GetLocation()
-            )
-            : null;
+            || Receiver(call) is not { } receiver
+            || Section(receiver) is not { } section
+        )
+        {
+            return null;
+        }
+
+        var key = call.TargetMethod.Name == "GetValue" ? KeyArgument(call) : null;
+        return (ConfigurationReads.Join(section, key), call.Syntax.GetLocation());
     }
 
-    /// <summary>The section that a method of our own is told to read an options object from: <c>configuration.GetSection(section).Bind(model)</c>.</summary>
-    private string? SectionOf(IInvocationOperation call)
+    /// <summary>
+    /// Returns the section name passed to a source method that binds options: <c>configuration.GetSection(name).Bind(model)</c>.
+    /// </summary>
+    private string? FindSectionPassedToHelper(IInvocationOperation call)
     {
         foreach (var reference in call.TargetMethod.OriginalDefinition.DeclaringSyntaxReferences)
         {
@@ -149,7 +158,10 @@ internal sealed partial class AddressWalk
         return null;
     }
 
-    /// <summary>T of <c>IOptions&lt;T&gt;.Value</c>, <c>IOptionsMonitor&lt;T&gt;.CurrentValue</c>, <c>IOptionsSnapshot&lt;T&gt;.Get(name)</c>.</summary>
+    /// <summary>
+    /// Returns <c>T</c> for <c>IOptions&lt;T&gt;.Value</c>, <c>IOptionsMonitor&lt;T&gt;.CurrentValue</c> and
+    /// <c>IOptionsSnapshot&lt;T&gt;.Get(name)</c>; otherwise, null.
+    /// </summary>
     private static ITypeSymbol? OptionsClass(IOperation instance)
     {
         var owner = instance switch
@@ -181,14 +193,19 @@ internal sealed partial class AddressWalk
         return property.Name;
     }
 
-    private string? DefaultOf(IPropertySymbol property) =>
-        property.DeclaringSyntaxReferences is [var reference]
-        && reference.GetSyntax(_cancellationToken) is PropertyDeclarationSyntax { Initializer.Value: { } value }
-        && SourceBodies.BodiesInCompilation(_context).At(value, _cancellationToken) is { } operation
-            ? (FullText(operation) ?? OfUri(operation)) is { Length: > 0 } text
-                ? text
-                : null
-            : null;
+    private string? DefaultOf(IPropertySymbol property)
+    {
+        if (
+            property.DeclaringSyntaxReferences is not [var reference]
+            || reference.GetSyntax(_cancellationToken) is not PropertyDeclarationSyntax { Initializer.Value: { } value }
+            || SourceBodies.BodiesInCompilation(_context).At(value, _cancellationToken) is not { } operation
+        )
+        {
+            return null;
+        }
+
+        return (FullText(operation) ?? OfUri(operation)) is { Length: > 0 } text ? text : null;
+    }
 
     private string? OfUri(IOperation value) =>
         value.Unwrapped() is IObjectCreationOperation { Type.Name: "Uri", Arguments: [var text, ..] }

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The part that puts texts together: sums, interpolations, formats.</summary>
+// String composition: concatenation, interpolation and formatting.
 internal sealed partial class AddressWalk
 {
-    /// <summary>The text when all of it is constant; null otherwise.</summary>
+    /// <summary>Returns the value of a string expression if all its parts are constant; otherwise, null.</summary>
     public string? FullText(IOperation operation)
     {
         if (operation.ConstantValue is { HasValue: true, Value: string constant })
@@ -74,7 +74,10 @@ internal sealed partial class AddressWalk
         return Literal(text, sum);
     }
 
-    /// <summary>A text that starts with a constant: the constant tells when it names a host, else the first part that is not constant.</summary>
+    /// <summary>
+    /// Traces a string with a constant prefix. Uses the prefix if it contains the host, and otherwise the first non-constant
+    /// part.
+    /// </summary>
     private AddressFact Headed(string head, IOperation hole, IOperation whole)
     {
         if (head.Length > 0 && EndsBehindHost(head))
@@ -88,20 +91,19 @@ internal sealed partial class AddressWalk
             return fact with { IsPartial = true }; // The default of the setting names the host, whatever path follows.
         }
 
-        return fact.Source is AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable
-                ? fact with
-                {
-                    Text = null,
-                    IsEmbedded = true,
-                }
-            : fact is { Source: AddressSource.Literal, Text: { } text } ? Literal(head + text, whole) with { IsPartial = true }
-            : head.Length > 0 ? Unknown("only the start of the string is constant", whole)
-            : fact;
+        return fact switch
+        {
+            { Source: AddressSource.ConfigurationKey or AddressSource.EnvironmentVariable } => fact with
+            {
+                Text = null,
+                IsEmbedded = true,
+            },
+            { Source: AddressSource.Literal, Text: { } text } => Literal(head + text, whole) with { IsPartial = true },
+            _ => head.Length > 0 ? Unknown("only the start of the string is constant", whole) : fact,
+        };
     }
 
-    /// <summary>
-    /// True when the host is complete: an endpoint follows, and the text does not end inside of the host ("http://", "https://api.").
-    /// </summary>
+    /// <summary>Returns true if the prefix has an endpoint and does not end inside the host, as "https://api." does.</summary>
     private static bool EndsBehindHost(string head)
     {
         if (UriText.SchemeLength(head, 0) is var scheme and > 0)

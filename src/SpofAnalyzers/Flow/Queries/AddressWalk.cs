@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>One walk from a value back to its text or key. Use it through <see cref="ValueFlow"/>.</summary>
+/// <summary>Traces one value back to its literal or configuration key. Use it through <see cref="ValueFlow"/>.</summary>
 internal sealed partial class AddressWalk
 {
     private readonly FactContext _context;
@@ -34,7 +34,10 @@ internal sealed partial class AddressWalk
             ?? Unknown("the value passes through too many assignments to trace", operation);
     }
 
-    /// <summary>A constant stands where it is declared; one of another project stands where it is used, and leads there.</summary>
+    /// <summary>
+    /// Creates the address for a constant, located at its declaration. A constant from another project is located at its use, and
+    /// its declaration is added to the path.
+    /// </summary>
     private AddressFact Declared(string constant, IOperation use)
     {
         if (Declaration(use) is not { } declaration)
@@ -51,7 +54,7 @@ internal sealed partial class AddressWalk
         return Literal(constant, use);
     }
 
-    /// <summary>The expression that a constant of known source is declared with.</summary>
+    /// <summary>Returns the initializer of a constant field or local that is declared in source, or null.</summary>
     private IOperation? Declaration(IOperation constant) =>
         constant.Unwrapped() switch
         {
@@ -106,7 +109,7 @@ internal sealed partial class AddressWalk
                 };
         }
 
-        // Of a key that is computed nothing is known; what takes its place says where the address usually stands.
+        // If the key is computed, the fallback's configuration key is the best available indication of the address.
         return
             fact.Source == AddressSource.Unknown
             && fact.GivenBySeveral is null
@@ -115,7 +118,9 @@ internal sealed partial class AddressWalk
             : fact;
     }
 
-    /// <summary>Two arms: the one outside of development, or the configured one with the other as its default.</summary>
+    /// <summary>
+    /// Traces a conditional expression. Uses the non-development branch, or the configured branch with the other as its default.
+    /// </summary>
     private AddressFact Choice(IConditionalOperation conditional, IOperation whenTrue, IOperation whenFalse)
     {
         if (DevelopmentOnly.IsTrueInDevelopmentOnly(conditional.Condition) is { } isDevelopment)
@@ -190,17 +195,24 @@ internal sealed partial class AddressWalk
         return Listed(creation) ?? Unknown("the value is computed at run time", creation);
     }
 
-    /// <summary>Hosts that stand for each other: <c>new[] { a, b }</c>, <c>new List&lt;string&gt; { a, b }</c>, <c>[a, .. others]</c>; null for anything else.</summary>
+    /// <summary>
+    /// Traces a list of interchangeable hosts: <c>new[] { a, b }</c>, <c>new List&lt;string&gt; { a, b }</c> or
+    /// <c>[a, .. others]</c>. Returns null for any other operation.
+    /// </summary>
     private AddressFact? Listed(IOperation operation)
     {
         var facts = WrittenLists.Elements(operation)?.Select(Value).ToList();
-        return facts is null or { Count: 0 } ? null
-            : facts.TrueForAll(f => f is { Text: not null, Key: null })
-                ? facts[0] with
-                {
-                    Text = string.Join(",", facts.Select(f => f.Text)),
-                }
-            : facts.Find(f => f.Key is not null) ?? facts[0];
+        if (facts is null or { Count: 0 })
+        {
+            return null;
+        }
+
+        if (facts.TrueForAll(f => f is { Text: not null, Key: null }))
+        {
+            return facts[0] with { Text = string.Join(",", facts.Select(f => f.Text)) };
+        }
+
+        return facts.Find(f => f.Key is not null) ?? facts[0];
     }
 
     private AddressFact Local(ILocalReferenceOperation local)
@@ -215,7 +227,7 @@ internal sealed partial class AddressWalk
         return fact.Source == AddressSource.Unknown && IsConnectionStringBuilder(local.Type) ? ServerOf(local) ?? fact : fact;
     }
 
-    /// <summary>The server that a connection string builder is given as a property.</summary>
+    /// <summary>Traces the server property of a connection string builder. Returns null if it is not set.</summary>
     private AddressFact? ServerOf(IOperation builder)
     {
         var settings = ObjectSettings.SettingsOfObject(builder);
@@ -287,7 +299,7 @@ internal sealed partial class AddressWalk
             : Callers.GetArgument(call, parameter);
     }
 
-    /// <summary>What the constructor that is called hands to the one of the parameter: <c>: this([host])</c>.</summary>
+    /// <summary>Returns the argument that a constructor initializer passes for the parameter: <c>: this([host])</c>.</summary>
     private IOperation? Chained(IMethodSymbol called, IParameterSymbol parameter) =>
         called.DeclaringSyntaxReferences is [var reference]
         && reference.GetSyntax(_cancellationToken) is ConstructorDeclarationSyntax { Initializer: { } initializer }
@@ -329,7 +341,7 @@ internal sealed partial class AddressWalk
         return false;
     }
 
-    /// <summary>Whether the host is where a provider lets one try things out; null for a text that names none.</summary>
+    /// <summary>Returns whether the host is a provider's sandbox or test host, or null if the text has no single host.</summary>
     private static bool? IsTrial(AddressFact address) =>
         UriText.Parse(address.Text ?? "") is { Endpoints: [var endpoint] }
             ? endpoint

@@ -53,7 +53,10 @@ internal sealed record CallerChain(IReadOnlyList<IOperation> Calls, bool IsCutSh
         return callers.Any(IsGenericDispatch) ? [] : callers;
     }
 
-    /// <summary>A call through <c>IHandler&lt;T&gt;</c> fits every handler, so the code around it is not known to apply to a particular one.</summary>
+    /// <summary>
+    /// Returns true for a call through an interface such as <c>IHandler&lt;T&gt;</c>. The call may reach any handler, so the code
+    /// around it is not known to apply to a particular one.
+    /// </summary>
     private static bool IsGenericDispatch(IOperation call) =>
         call is IInvocationOperation { TargetMethod.ContainingType: { TypeKind: TypeKind.Interface } contract }
         && contract.TypeArguments.Any(t => t.TypeKind == TypeKind.TypeParameter);

@@ -131,7 +131,7 @@ internal sealed class Callers
             _ => true,
         };
 
-    /// <summary>Type arguments can be variant, so only unrelated classes and structs are incompatible.</summary>
+    /// <summary>Returns false only for unrelated classes and structs, because type arguments can be variant.</summary>
     private static bool MayBeCompatible(ITypeSymbol first, ITypeSymbol second) =>
         MayDeriveFrom(first, second) || MayDeriveFrom(second, first);
 

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Finds the one value that a field or property gets; cached per compilation.</summary>
+/// <summary>Finds the values that are assigned to a field or property. Results are cached per compilation.</summary>
 internal sealed class MemberWrites
 {
     private readonly SourceBodies _sources;
@@ -14,7 +14,8 @@ internal sealed class MemberWrites
     public static MemberWrites WritesInCompilation(FactContext context) => context.GetOrCreate(c => new MemberWrites(c));
 
     /// <summary>
-    /// The only value of a field or auto-property that nothing outside of its type can change: its initializer or its one assignment.
+    /// Returns the initializer or the only assigned value of a field or auto-property. Returns null if the member has several
+    /// values or can be changed from outside its type.
     /// </summary>
     public IOperation? SingleValue(ISymbol member, CancellationToken cancellationToken) =>
         _found.GetOrAdd(member, _ => Find(member, cancellationToken));
@@ -23,17 +24,15 @@ internal sealed class MemberWrites
     public IReadOnlyList<IOperation> GetValues(ISymbol member, CancellationToken cancellationToken) =>
         _values.GetOrAdd(member, _ =>
         {
-            var getter = (member as IPropertySymbol)?.GetMethod is { } method
-                ? _sources.BodyOfMethod(method, cancellationToken)
-                : null;
-            var declared = _sources.Initializer(member, cancellationToken) is { } initializer
-                ? [initializer]
-                : Enumerable.Empty<IOperation>();
+            var getMethod = (member as IPropertySymbol)?.GetMethod;
+            var getter = getMethod is null ? null : _sources.BodyOfMethod(getMethod, cancellationToken);
+            var initializer = _sources.Initializer(member, cancellationToken);
+            IEnumerable<IOperation> declared = initializer is null ? [] : [initializer];
             var returned = getter is null ? [] : SourceBodies.Returned(getter);
             return [.. declared.Union(returned).Concat(_sources.Assignments(member, cancellationToken))];
         });
 
-    /// <summary>The body of an expression-bodied property or method, or the value of its only return.</summary>
+    /// <summary>Returns the expression body of a property or method, or the value of its only return statement; otherwise null.</summary>
     public IOperation? Returned(ISymbol member, CancellationToken cancellationToken)
     {
         if (member.DeclaringSyntaxReferences is not [var reference])
@@ -44,12 +43,11 @@ internal sealed class MemberWrites
         var expression = reference.GetSyntax(cancellationToken) switch
         {
             PropertyDeclarationSyntax { ExpressionBody: { } arrow } => arrow.Expression,
-            PropertyDeclarationSyntax { AccessorList.Accessors: var accessors } => accessors.FirstOrDefault(a =>
-                a.Keyword.ValueText == "get"
-            )
-                is { } getter
-                ? OnlyReturn(getter.ExpressionBody, getter.Body)
-                : null,
+            PropertyDeclarationSyntax { AccessorList.Accessors: var accessors }
+                when accessors.FirstOrDefault(a => a.Keyword.ValueText == "get") is { } getter => OnlyReturn(
+                getter.ExpressionBody,
+                getter.Body
+            ),
             MethodDeclarationSyntax method => OnlyReturn(method.ExpressionBody, method.Body),
             LocalFunctionStatementSyntax local => OnlyReturn(local.ExpressionBody, local.Body),
             _ => null,

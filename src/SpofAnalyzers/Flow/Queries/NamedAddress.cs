@@ -1,9 +1,12 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The address that an expression in a call matched by name stands for.</summary>
+/// <summary>Resolves an address argument of a call that was matched by name because its library is missing.</summary>
 internal static class NamedAddress
 {
-    /// <summary>What binding tells; where it does not know the configuration either, the key that a read of it is written with.</summary>
+    /// <summary>
+    /// Resolves the address through the semantic model. If that fails and the expression looks like a configuration read, returns
+    /// the configuration key.
+    /// </summary>
     public static AddressFact AddressFromName(
         ExpressionSyntax value,
         NameMatch match,
@@ -24,7 +27,7 @@ internal static class NamedAddress
             : fact;
     }
 
-    /// <summary>The last expression that says something: inside of <c>new Uri(…)</c>, parentheses, <c>!</c>, and of the locals that binding knows.</summary>
+    /// <summary>Strips <c>new Uri(…)</c>, parentheses, <c>!</c> and the right operand of <c>??</c> from an expression.</summary>
     private static ExpressionSyntax Written(ExpressionSyntax value) =>
         value switch
         {
@@ -39,7 +42,10 @@ internal static class NamedAddress
             _ => value,
         };
 
-    /// <summary><c>configuration["A:B"]</c>, <c>configuration.GetConnectionString("A")</c>, <c>configuration.GetValue&lt;string&gt;("A:B")</c>.</summary>
+    /// <summary>
+    /// Returns the key that <c>configuration["A:B"]</c>, <c>configuration.GetConnectionString("A")</c> or
+    /// <c>configuration.GetValue&lt;string&gt;("A:B")</c> reads. Returns null for other expressions.
+    /// </summary>
     private static string? KeyOf(
         ExpressionSyntax value,
         NameMatch match,
@@ -72,7 +78,7 @@ internal static class NamedAddress
         CancellationToken cancellationToken
     ) => match.Operation(key) is { } operation ? ValueFlow.GetText(operation, context, cancellationToken) : null;
 
-    /// <summary>Something of an unknown type that is called a configuration.</summary>
+    /// <summary>Returns true if the type of the expression is unknown and its name ends in "config" or "configuration".</summary>
     private static bool IsConfiguration(ExpressionSyntax read, NameMatch match) =>
         IsUnknown(read, match)
         && read switch

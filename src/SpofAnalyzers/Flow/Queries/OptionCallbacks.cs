@@ -3,8 +3,9 @@ using System.Collections.Concurrent;
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// What code itself sets an option to, in <c>Configure&lt;T&gt;(options => options.Url = …)</c>. Known only where that is the one place in the
-/// compilation that sets it, always and under no name. Cached per compilation.
+/// Finds the value that a callback such as <c>Configure&lt;T&gt;(options => options.Url = …)</c> assigns to an option. The value
+/// is known only if this is the only assignment in the compilation, is unconditional and configures the unnamed options. Results
+/// are cached per compilation.
 /// </summary>
 internal sealed class OptionCallbacks
 {
@@ -15,7 +16,7 @@ internal sealed class OptionCallbacks
 
     public static OptionCallbacks CallbacksInCompilation(FactContext context) => context.GetOrCreate(c => new OptionCallbacks(c));
 
-    /// <summary>The value that the one callback gives the property; null when there is none, another place sets it too, or it is not always set.</summary>
+    /// <summary>Returns the value that a callback assigns, or null unless there is exactly one, unconditional assignment.</summary>
     public IOperation? Value(IPropertySymbol property, CancellationToken cancellationToken)
     {
         if (
@@ -64,14 +65,14 @@ internal sealed class OptionCallbacks
         return only?.Value;
     }
 
-    /// <summary>The assignment that the name is the target of.</summary>
+    /// <summary>Returns the assignment whose target is the name, or null.</summary>
     private static AssignmentExpressionSyntax? Assignment(SimpleNameSyntax name)
     {
         ExpressionSyntax target = name.Parent is MemberAccessExpressionSyntax access && access.Name == name ? access : name;
         return target.Parent is AssignmentExpressionSyntax assignment && assignment.Left == target ? assignment : null;
     }
 
-    /// <summary>Set on the parameter of a callback that options of no name are configured with, whatever the rest of the program says.</summary>
+    /// <summary>Returns true if a callback that configures the unnamed options always sets the property on its parameter.</summary>
     private static bool IsAlwaysConfigured(ISimpleAssignmentOperation assignment, IPropertyReferenceOperation target)
     {
         if (

@@ -3,9 +3,9 @@ using System.Collections.Concurrent;
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Which configuration section an options class is bound to: from <c>Configure&lt;T&gt;</c>, <c>Bind</c>, <c>BindConfiguration</c> and
-/// <c>Get&lt;T&gt;</c>, else from a constant of the class. Built once per compilation, names first; a class that is bound nowhere in it is
-/// looked for by its name in the other known sources.
+/// Finds the configuration section that an options class is bound to. Calls of <c>Configure&lt;T&gt;</c>, <c>Bind</c>,
+/// <c>BindConfiguration</c> and <c>Get&lt;T&gt;</c> are searched in this compilation and then in the other known projects. If
+/// there is none, a constant of the class such as <c>SectionName</c> is used. The index is built once per compilation.
 /// </summary>
 internal sealed class OptionsSections
 {
@@ -56,7 +56,10 @@ internal sealed class OptionsSections
         AddNamedLikeTheirTypes(binders, cancellationToken);
     }
 
-    /// <summary><c>AddOptions&lt;T>().BindConfiguration(typeof(T).Name)</c> in a method that is generic in T: the section of each type that it is called with has its name.</summary>
+    /// <summary>
+    /// Returns true for a call such as <c>AddOptions&lt;T&gt;().BindConfiguration(typeof(T).Name)</c> in a method that is generic in
+    /// <c>T</c>. Each type argument of that method is bound to the section of the same name.
+    /// </summary>
     private static bool IsNamedLikeItsType(InvocationExpressionSyntax call) =>
         call.ArgumentList.Arguments is [{ Expression: var section }, ..]
         && section
@@ -96,7 +99,7 @@ internal sealed class OptionsSections
     public static OptionsSections SectionsInCompilation(FactContext context, CancellationToken cancellationToken) =>
         context.GetOrCreate(c => new OptionsSections(c, cancellationToken));
 
-    /// <summary>The section of an options class, or null when it is bound nowhere or to more than one.</summary>
+    /// <summary>Returns the section of an options class, or null if the class is bound to no section or to several.</summary>
     public (string Section, Location Location)? SectionOfOptions(ITypeSymbol type, CancellationToken cancellationToken)
     {
         if ((Own(type) ?? Elsewhere(type, cancellationToken)) is { } found)
@@ -118,7 +121,7 @@ internal sealed class OptionsSections
         return null;
     }
 
-    /// <summary>The options class of a call that binds one to a section, such as <c>Configure&lt;T&gt;(section)</c>.</summary>
+    /// <summary>Returns the options class that a call such as <c>Configure&lt;T&gt;(section)</c> binds, or null.</summary>
     public static ITypeSymbol? BoundType(IInvocationOperation call)
     {
         var method = call.TargetMethod;
@@ -153,7 +156,7 @@ internal sealed class OptionsSections
     private (string? Section, Location Location)? Elsewhere(ITypeSymbol type, CancellationToken cancellationToken) =>
         _elsewhere.GetOrAdd(type, _ => FindElsewhere(type, cancellationToken));
 
-    /// <summary>What the calls of other projects that write the name of the class bind it to.</summary>
+    /// <summary>Searches other projects for binding calls that mention the class by name.</summary>
     private (string? Section, Location Location)? FindElsewhere(ITypeSymbol type, CancellationToken cancellationToken)
     {
         (string? Section, Location Location)? found = null;
@@ -186,7 +189,7 @@ internal sealed class OptionsSections
             TreeNames.NamesInFile(tree, cancellationToken).Calls(name).Where(call => MayBind(call, name))
         );
 
-    /// <summary>The options class that a call binds, and the section that it is bound to.</summary>
+    /// <summary>Returns the options class and the section that a call binds, or null if either is unknown.</summary>
     private (ITypeSymbol Type, string Section)? Bound(InvocationExpressionSyntax syntax, CancellationToken cancellationToken)
     {
         if (
@@ -205,6 +208,7 @@ internal sealed class OptionsSections
         return section is null ? null : (type, section);
     }
 
+    /// <summary>Combines a binding with an earlier one. The section is null if the two conflict.</summary>
     private static (string? Section, Location Location) With(
         string section,
         SyntaxNode call,

@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>One service registration.</summary>
-/// <param name="Service">The type asked for; null when only the implementation is known.</param>
-/// <param name="Implementation">The class that is created.</param>
-/// <param name="IsSingleton">True for one instance per process.</param>
-/// <param name="IsTry">True when the call yields to an earlier registration.</param>
-/// <param name="IsConditional">True inside a branch.</param>
+/// <summary>Represents one dependency injection registration.</summary>
+/// <param name="Service">The service type, or null if only the implementation is known.</param>
+/// <param name="Implementation">The class that the container creates.</param>
+/// <param name="IsSingleton">True if there is one instance per process.</param>
+/// <param name="IsTry">True for a <c>TryAdd</c> call, which keeps an earlier registration.</param>
+/// <param name="IsConditional">True if the call is inside a conditional branch.</param>
 internal sealed record ServiceRegistration(
     INamedTypeSymbol? Service,
     INamedTypeSymbol Implementation,
@@ -20,7 +20,7 @@ internal sealed record ServiceRegistration(
 /// </summary>
 internal static class ServiceRegistrations
 {
-    /// <summary>Names at which reading starts; the container's scoped and transient forms only show that a service has an alternative.</summary>
+    /// <summary>The names that identify a registration. Scoped and transient registrations only show that an alternative exists.</summary>
     private static readonly string[] Names =
     [
         "AddSingleton",
@@ -88,7 +88,7 @@ internal static class ServiceRegistrations
         where registration is not null
         select registration;
 
-    /// <summary>True when the word of the text is one of the names.</summary>
+    /// <summary>Returns true if the given range of the text is a name that registrations use, such as <c>AddSingleton</c>.</summary>
     public static bool MayBeName(string text, int start, int length)
     {
         if (length < 9 || text[start] is not ('A' or 'T' or 'S' or 'K'))
@@ -107,7 +107,7 @@ internal static class ServiceRegistrations
         return false;
     }
 
-    /// <summary>The registration whose name stands at the position, or null when it is something else or unreadable.</summary>
+    /// <summary>Returns the registration whose name starts at the position, or null if there is none or it cannot be read.</summary>
     public static ServiceRegistration? Read(
         SyntaxNode root,
         int position,

@@ -1,13 +1,13 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// The calls that lead from one project into the set-up methods of the projects it references. What such a method registers belongs to
-/// the project that calls it, once for each call, with the arguments of that call; it belongs to the library itself only where no other
-/// project calls it, or where the library calls it on its own.
+/// Finds the call paths from one project into the setup methods of the projects that it references. The registrations of such a
+/// method belong to the calling project, once per call and with the arguments of that call. They belong to the library only if no
+/// other project calls the method, or if the library calls it itself.
 /// </summary>
 internal sealed class SetupPaths(FactContext context, CancellationToken cancellationToken)
 {
-    /// <summary>Types on which a host, a container or a connection is set up.</summary>
+    /// <summary>The simple names of the types that are used to set up a host, a container or a connection.</summary>
     private static readonly string[] SetupTypes =
     [
         "IServiceCollection",
@@ -27,15 +27,20 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
 
     private enum Owner
     {
-        /// <summary>Nobody who is known calls it.</summary>
+        /// <summary>The method has no known callers.</summary>
         Nobody,
+
+        /// <summary>Only other projects call the method, directly or through other setup methods.</summary>
         Callers,
 
-        /// <summary>Code of the project that declares it, which is no set-up method that others call.</summary>
+        /// <summary>The declaring project calls the method from code that is not a setup method.</summary>
         Itself,
     }
 
-    /// <summary>Nodes of that kind in referenced projects, with the ways that lead to them from this one. Nothing is bound before a name fits.</summary>
+    /// <summary>
+    /// Returns the selected nodes in the setup methods of referenced projects, once for each call path from this project. Nodes are
+    /// selected by syntax before anything is bound.
+    /// </summary>
     public IEnumerable<(TNode Node, SetupPath Path)> Into<TNode>(Func<SyntaxTree, IEnumerable<TNode>> nodes)
         where TNode : SyntaxNode
     {
@@ -52,15 +57,15 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
         }
     }
 
-    /// <summary>True for a place that is in no set-up method, or in one that its own project calls: whether it runs does not hang on other projects.</summary>
+    /// <summary>Returns true if the node is outside any setup method, or in one that its own project calls.</summary>
     public bool RunsOnItsOwn(SyntaxNode node) => SetupMethod(node) is not { } method || OwnerOf(method) == Owner.Itself;
 
-    /// <summary>True for a place of this project whose facts belong to the projects that call the set-up method around it.</summary>
+    /// <summary>Returns true if the facts at the node belong to the projects that call the enclosing setup method.</summary>
     public bool IsTakenOver(SyntaxNode node) =>
         context.Sources.Users.Count > 0
         && SetupMethod(node) is { } method
         && OwnerOf(method) != Owner.Itself
-        // An overload that nobody calls goes with those that are called.
+        // An overload without callers is treated like the overloads that are called.
         && method
             .ContainingType.GetMembers(method.Name)
             .OfType<IMethodSymbol>()
@@ -73,7 +78,7 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
             return known;
         }
 
-        _paths.Add(method, []); // Ends a method that calls itself.
+        _paths.Add(method, []); // This placeholder ends the search if the method is recursive.
         if (OwnerOf(method) == Owner.Itself)
         {
             return [];
@@ -117,30 +122,44 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
         var owner = Owner.Nobody;
         foreach (var call in Callers.Get(context).FindInvocations(method, cancellationToken))
         {
-            var by =
-                declaring?.ContainsSyntaxTree(call.Syntax.SyntaxTree) != true ? Owner.Callers
-                : SetupMethod(call.Syntax) is { } outer ? OwnerOf(outer)
-                : Owner.Itself;
-            owner = by > owner ? by : owner;
+            var callOwner = GetOwnerOfCall(call, declaring);
+            owner = callOwner > owner ? callOwner : owner;
         }
 
         return _owners[method] = owner;
     }
 
-    /// <summary>The static method around a node that is given a host or container to set up; null for any other place.</summary>
-    private IMethodSymbol? SetupMethod(SyntaxNode node) =>
-        node.FirstAncestorOrSelf<MethodDeclarationSyntax>() is { } method
-        && (IsGiven(method.ParameterList) ? method.Modifiers.Any(SyntaxKind.StaticKeyword) : IsGiven(method.ExtendedBy()))
-            ? context.Model(method.SyntaxTree).GetDeclaredSymbol(method, cancellationToken)
-            : null;
+    private Owner GetOwnerOfCall(IInvocationOperation call, Compilation? declaringProject)
+    {
+        if (declaringProject?.ContainsSyntaxTree(call.Syntax.SyntaxTree) != true)
+        {
+            return Owner.Callers;
+        }
+
+        return SetupMethod(call.Syntax) is { } outer ? OwnerOf(outer) : Owner.Itself;
+    }
+
+    /// <summary>Returns the enclosing method if it is a static or extension method that receives a setup type; otherwise null.</summary>
+    private IMethodSymbol? SetupMethod(SyntaxNode node)
+    {
+        if (node.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } method)
+        {
+            return null;
+        }
+
+        var isSetupMethod = IsGiven(method.ParameterList)
+            ? method.Modifiers.Any(SyntaxKind.StaticKeyword)
+            : IsGiven(method.ExtendedBy());
+        return isSetupMethod ? context.Model(method.SyntaxTree).GetDeclaredSymbol(method, cancellationToken) : null;
+    }
 
     private static bool IsGiven(ParameterListSyntax? parameters) =>
         parameters?.Parameters.Any(p => p.Type is { } type && TreeNames.NameOf(type) is { } name && SetupTypes.Contains(name))
         == true;
 }
 
-/// <summary>One way into a set-up method.</summary>
-/// <param name="Call">The call where it starts, in the project that is looked at.</param>
-/// <param name="Arguments">What its calls hand over.</param>
-/// <param name="IsDevelopmentOnly">True when one of its calls is made in development only.</param>
+/// <summary>Represents one call path into a setup method.</summary>
+/// <param name="Call">The first call of the path, in the analyzed project.</param>
+/// <param name="Arguments">The arguments that the calls of the path pass.</param>
+/// <param name="IsDevelopmentOnly">True if one of the calls runs only in the Development environment.</param>
 internal sealed record SetupPath(IInvocationOperation Call, CallArguments Arguments, bool IsDevelopmentOnly);

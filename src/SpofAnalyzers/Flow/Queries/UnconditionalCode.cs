@@ -1,11 +1,11 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Proves that code of the start always runs, so that no flag, provider switch or environment chooses something else.</summary>
+/// <summary>Determines whether startup code always runs, regardless of any flag, provider switch or environment.</summary>
 internal static class UnconditionalCode
 {
     /// <summary>
-    /// True when neither the code around the operation nor that of its only caller, up to the start of the program, leads past it. A lambda
-    /// counts as run by what it is given to.
+    /// Returns true if no condition can skip the operation, in its method or in the chain of single callers up to the entry point. A
+    /// lambda is assumed to be run by the method that receives it.
     /// </summary>
     public static bool Contains(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         new FlowSearch<IOperation>([operation], site =>
@@ -14,7 +14,7 @@ internal static class UnconditionalCode
                 : []
         ).Any(site => GetUnconditionalMethod(site) is { } method && IsCalledByHost(method)) == true;
 
-    /// <summary>True when a condition inside the member that holds the operation leads to it or past it.</summary>
+    /// <summary>Returns true if a condition inside the containing member decides whether the operation runs.</summary>
     public static bool IsChosen(IOperation operation)
     {
         for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)
@@ -44,7 +44,7 @@ internal static class UnconditionalCode
             _ => false,
         };
 
-    /// <summary><c>if (…) return;</c> before the statement; a check that throws chooses nothing.</summary>
+    /// <summary>Returns true if a conditional <c>return</c> precedes the statement. A check that throws does not count.</summary>
     private static bool MayLeaveBefore(IBlockOperation block, IOperation statement)
     {
         foreach (var before in block.Operations)

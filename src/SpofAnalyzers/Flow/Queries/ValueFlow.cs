@@ -107,8 +107,8 @@ internal static class ValueFlow
         );
 
     /// <summary>
-    /// Returns the expressions that have the value next: the reads of the local that stores it, or the calls of the method that returns
-    /// it. Returns null if the value is used in another way or may reach unknown callers.
+    /// Returns the expressions that receive the value next: the reads of the local that stores it, or the calls of the method that
+    /// returns it. Returns null if the value is used in another way or may reach unknown callers.
     /// </summary>
     public static IReadOnlyList<IOperation>? GetDestinations(
         IOperation value,
@@ -179,7 +179,10 @@ internal static class ValueFlow
             _ => GetOnlySource(path, context, cancellationToken) is { } source ? [source] : [],
         };
 
-    /// <summary>A URI whose scheme lists alternatives or whose host is one label is a name that discovery or the platform resolves.</summary>
+    /// <summary>
+    /// Returns true for a URI that service discovery or the platform resolves: its scheme lists alternatives (<c>https+http</c>), or
+    /// its host is a single label.
+    /// </summary>
     private static bool IsLogicalName(string? text)
     {
         if (text is null || UriText.Parse(text) is not { Endpoints: { Count: > 0 } endpoints })

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The options pattern: which sections and callbacks fill an options class.</summary>
+/// <summary>Models the options pattern: tracks the configuration sections and callbacks that populate each options class.</summary>
 internal sealed class OptionsResolver(CallGraph graph)
 {
     /// <summary>The accessor that creates the options again for each request.</summary>
@@ -68,7 +68,7 @@ internal sealed class OptionsResolver(CallGraph graph)
         return name.Map(option => type.IsSource && option.AsString is { } text ? Get(type, text, creator) : Value.Unknown);
     }
 
-    /// <summary>Returns the options of a name, and adds an edge to the code that fills them.</summary>
+    /// <summary>Returns the named options, and adds a call-graph edge to the code that populates them.</summary>
     private Value Get(ClosedType type, string name, CallScope caller)
     {
         if (!_options.TryGetValue((type, name), out var node))

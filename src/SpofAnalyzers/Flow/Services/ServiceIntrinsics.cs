@@ -168,21 +168,33 @@ internal sealed class ServiceIntrinsics : IIntrinsic
             types.Add(new TypeValue(inferred));
         }
 
-        return types.Count == 0
-            ? Value.Unknown
-            : types[0]
-                .Map(service => (types.Count > 1 ? types[1] : service).Map(implementation => Create(service, implementation)));
+        if (types.Count == 0)
+        {
+            return Value.Unknown;
+        }
 
-        Value Create(Value service, Value implementation) =>
-            service is TypeValue { Type: { IsParameter: false } type } && implementation is TypeValue concrete
-                ? new ServiceDescription(type, call)
-                {
-                    Key = key?.Value,
-                    Implementation = source is null ? concrete.Type : null,
-                    Source = source?.Value,
-                    IsSingleton = isSingleton,
-                }
-                : Value.Unknown;
+        return types[0]
+            .Map(service =>
+            {
+                var implementations = types.Count > 1 ? types[1] : service;
+                return implementations.Map(implementation => CreateDescriptor(service, implementation));
+            });
+
+        Value CreateDescriptor(Value service, Value implementation)
+        {
+            if (service is not TypeValue { Type: { IsParameter: false } type } || implementation is not TypeValue concrete)
+            {
+                return Value.Unknown;
+            }
+
+            return new ServiceDescription(type, call)
+            {
+                Key = key?.Value,
+                Implementation = source is null ? concrete.Type : null,
+                Source = source?.Value,
+                IsSingleton = isSingleton,
+            };
+        }
     }
 
     private static bool IsType(Argument argument) =>

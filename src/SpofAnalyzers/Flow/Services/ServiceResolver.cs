@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Flow;
 
 /// <summary>
-/// Dependency injection: which object stands behind a service type. A source interface without a known registration stands for
-/// its implementations, because a library can register them by scanning.
+/// Models dependency injection: resolves a service type to the object that the container returns. An interface that is declared in
+/// source and has no known registration resolves to its implementations, because a library can register them by scanning.
 /// </summary>
 internal sealed class ServiceResolver(CallGraph graph)
 {
@@ -46,7 +46,7 @@ internal sealed class ServiceResolver(CallGraph graph)
     public bool CanInfer(ClosedType type) =>
         ConfigurationIntrinsics.IsConfiguration(type) || IsRegistered(type) || graph.Dependencies.FindByType(type) is not null;
 
-    /// <summary>Returns what an unknown value can be, given its static type.</summary>
+    /// <summary>Returns the possible values of an unknown expression, based on its static type.</summary>
     public Value Infer(ClosedType type, CallScope scope)
     {
         if (
@@ -82,10 +82,14 @@ internal sealed class ServiceResolver(CallGraph graph)
             // The result of a factory that could not be evaluated is one of the implementations.
             var isAbstract = registrations.Count > 0 && !type.IsConcrete && !type.IsSystem;
             return value.Map(option =>
-                option.IsUnknown
-                    ? CreateBuiltIn(type, key) ?? (isAbstract ? ResolveUnregistered(type, key, inner) : option)
-                    : option
-            );
+            {
+                if (!option.IsUnknown)
+                {
+                    return option;
+                }
+
+                return CreateBuiltIn(type, key) ?? (isAbstract ? ResolveUnregistered(type, key, inner) : option);
+            });
         });
 
     /// <summary>Returns all services of a type, as a sequence.</summary>
@@ -129,7 +133,7 @@ internal sealed class ServiceResolver(CallGraph graph)
     /// <summary>Creates an object of a class by constructor injection, whether or not the class is registered.</summary>
     public Value Activate(ClosedType type, CallScope scope) => GetOrCreate(type, scope, inner => Construct(type, [], inner));
 
-    /// <summary>Calls the constructor with the most parameters. Given objects are used where their types fit.</summary>
+    /// <summary>Calls the constructor with the most parameters. The supplied arguments are used where their types match.</summary>
     public Value Construct(ClosedType type, IReadOnlyList<Value> given, CallScope scope)
     {
         if (!type.IsSource || !type.IsConcrete)
@@ -170,7 +174,7 @@ internal sealed class ServiceResolver(CallGraph graph)
                 }
             );
 
-    /// <summary>Returns true for a service that its library registers. That registration replaces a default of the source.</summary>
+    /// <summary>Returns true for a service that its library registers, which overrides a <c>TryAdd</c> default in source.</summary>
     private bool IsRegisteredByLibrary(ClosedType type) =>
         !type.IsSource && graph.Dependencies.Models.Mediators.Any(mediator => mediator.Dispatchers.Any(type.HasName));
 
@@ -329,7 +333,7 @@ internal sealed class ServiceResolver(CallGraph graph)
         );
     }
 
-    /// <summary>Tells a delegate that is the service itself from a factory, which takes the service provider.</summary>
+    /// <summary>Returns true if the registered delegate is the service itself, not a factory that takes the service provider.</summary>
     private static bool IsDelegateInstance(ServiceDescription registration) =>
         registration.Source is Function { Method.Parameters: not [{ Type.Name: nameof(IServiceProvider) or "" or "?" }, ..] };
 

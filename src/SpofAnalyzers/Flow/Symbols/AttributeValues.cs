@@ -8,7 +8,7 @@ internal static class AttributeValues
     /// <summary>Returns the simple name of an attribute class without the suffix.</summary>
     public static string GetName(this AttributeData attribute) => RemoveSuffix(attribute.AttributeClass?.Name ?? "");
 
-    /// <summary>Returns true if the class of an attribute, or a base class of it, has a simple name. The suffix is optional.</summary>
+    /// <summary>Returns true if the attribute class or a base class has the given simple name. The suffix is optional.</summary>
     public static bool Is(this AttributeData attribute, string name)
     {
         for (var type = attribute.AttributeClass; type is not null; type = type.BaseType)

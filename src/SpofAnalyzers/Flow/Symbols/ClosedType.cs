@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>The type that a type parameter stands for, followed by further bindings.</summary>
+/// <summary>Represents a linked list that maps the names of type parameters to their type arguments.</summary>
 internal sealed record TypeBinding(string Name, ClosedType Type, TypeBinding? Next)
 {
     /// <summary>Adds bindings to a list. Parameters without an argument stay unbound.</summary>
@@ -51,7 +51,7 @@ internal sealed class ClosedType
     /// <summary>The type arguments, starting with those of containing types. An array has its element type.</summary>
     public ClosedType[] Arguments { get; }
 
-    /// <summary>The number of type names in it.</summary>
+    /// <summary>The number of types that make up this type, including nested type arguments.</summary>
     public int Size { get; }
 
     public string Name => Symbol.Name;
@@ -77,7 +77,7 @@ internal sealed class ClosedType
         || Symbol.SpecialType is >= SpecialType.System_Void and <= SpecialType.System_String
         || (IsSystem && (Name == nameof(Uri) || (Symbol.IsValueType && Arguments.All(argument => argument.IsScalar))));
 
-    /// <summary>What its type parameters stand for.</summary>
+    /// <summary>The mapping from the type parameters of this type to its type arguments.</summary>
     public TypeBinding? Bindings => _bindings ??= TypeBinding.Bind(null, TypeTable.GetTypeParameters(Symbol), Arguments);
 
     public ClosedType? BaseType => _table.Close(Symbol.BaseType, Bindings);
@@ -85,10 +85,10 @@ internal sealed class ClosedType
     /// <summary>The type itself, then its base classes, then its interfaces.</summary>
     public ClosedType[] Supertypes => _supertypes ??= FindSupertypes();
 
-    /// <summary>Returns the supertype with a simple name that a library declares; null if there is none.</summary>
+    /// <summary>Returns the supertype that a library declares with the given simple name, or null if there is none.</summary>
     public ClosedType? FindLibraryType(string name) => Supertypes.FirstOrDefault(type => !type.IsSource && type.Name == name);
 
-    /// <summary>Returns true if the type has a full name, without arity. A missing type is compared by its simple name.</summary>
+    /// <summary>Returns true if the type has the given full name, ignoring arity. A missing type is compared by simple name.</summary>
     public bool HasName(string fullName)
     {
         var start = fullName.LastIndexOf('.') + 1;
@@ -96,7 +96,7 @@ internal sealed class ClosedType
             && (IsMissing || start == 0 || Symbol.ContainingNamespace?.ToDisplayString() == fullName.Substring(0, start - 1));
     }
 
-    /// <summary>Returns true if its outermost namespace has a name.</summary>
+    /// <summary>Returns true if the outermost namespace of the type has the given name.</summary>
     public bool IsInNamespace(string root)
     {
         var space = Symbol.ContainingNamespace;

@@ -11,19 +11,19 @@ internal sealed class MemberLookup(TypeTable types)
     /// <summary>Returns true if a call of the method depends on the class of its receiver.</summary>
     public static bool IsOverridable(IMethodSymbol method) => method.IsAbstract || method.IsVirtual || method.IsOverride;
 
-    /// <summary>Returns true if a method accepts a number of arguments.</summary>
+    /// <summary>Returns true if the method can be called with the given number of arguments.</summary>
     public static bool Accepts(IMethodSymbol method, int count) =>
         count >= method.Parameters.Count(parameter => !parameter.IsOptional && !parameter.IsParams)
         && (count <= method.Parameters.Length || method.Parameters.Any(parameter => parameter.IsParams));
 
-    /// <summary>Returns the source methods of a class with a name, most derived first. Overridden methods are left out.</summary>
+    /// <summary>Returns the methods in source with the given name, most derived first. Overridden methods are left out.</summary>
     public static IEnumerable<ClosedMethod> FindByName(ClosedType type, string name) =>
         GetMethods(type, owner => owner.Symbol.GetMembers(name).Concat(GetExplicitImplementations(owner, name)));
 
     /// <summary>Returns the source methods that a class declares or inherits. Overridden methods are left out.</summary>
     public static IEnumerable<ClosedMethod> GetMethods(ClosedType type) => GetMethods(type, owner => owner.Symbol.GetMembers());
 
-    /// <summary>Returns the field or property of a source class with a name; null if there is none.</summary>
+    /// <summary>Returns the field or property with the given name that is declared in source, or null if there is none.</summary>
     public static ISymbol? FindValueMember(ClosedType type, string name) =>
         type
             .Supertypes.Where(owner => owner.IsSource)
@@ -40,7 +40,7 @@ internal sealed class MemberLookup(TypeTable types)
             .GetOrAdd((type, declaringType), static _ => new(SymbolEqualityComparer.Default))
             .GetOrAdd(method.OriginalDefinition, definition => Dispatch(type, definition, declaringType));
 
-    /// <summary>Returns a method with the supertype of a class that declares it; null if the class does not inherit it.</summary>
+    /// <summary>Pairs the method with the supertype that declares it. Returns null if the type does not inherit the method.</summary>
     public ClosedMethod? FindOwner(ClosedType type, IMethodSymbol method)
     {
         var declaring = types.Close(method.ContainingType.OriginalDefinition, null);

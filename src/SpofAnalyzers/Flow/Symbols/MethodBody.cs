@@ -40,12 +40,12 @@ internal sealed class MethodBody
 
     public SyntaxNode Syntax => Graph.OriginalOperation.Syntax;
 
-    /// <summary>True if an exception does not leave the call, but the task or sequence that it returns.</summary>
+    /// <summary>True if exceptions surface through the returned task or sequence instead of being thrown by the call.</summary>
     public bool DefersExceptions => Method is { IsAsync: true, ReturnsVoid: false } || IsIterator;
 
     public bool IsIterator => Captured.Iterators.Contains(Syntax);
 
-    /// <summary>True if the parser has skipped or invented code, so that the graph can lack calls.</summary>
+    /// <summary>True if the code has syntax errors, in which case the graph can lack calls.</summary>
     public bool HasSyntaxErrors =>
         Syntax.ContainsDiagnostics && Syntax.GetDiagnostics().Any(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error);
 

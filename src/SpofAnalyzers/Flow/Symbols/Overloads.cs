@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Flow;
 /// <summary>Selects among methods with one name where the compiler could not: for dynamic calls, reflection and missing packages.</summary>
 internal static class Overloads
 {
-    /// <summary>Returns the methods that the arguments can match, best first.</summary>
+    /// <summary>Returns the overloads that can accept the arguments of the call, best match first.</summary>
     public static IEnumerable<IMethodSymbol> Select(IEnumerable<IMethodSymbol> methods, Call call, TypeTable types) =>
         methods
             .Where(method => MemberLookup.Accepts(method, call.Arguments.Length + (method.IsExtensionMethod ? 1 : 0)))
@@ -74,7 +74,7 @@ internal static class Overloads
         }
     }
 
-    /// <summary>Returns false only for two unrelated source types, and null where the types decide nothing.</summary>
+    /// <summary>Returns true if the argument converts to the parameter, false for unrelated source types, and null if unknown.</summary>
     private static bool? Match(ClosedType? parameter, ClosedType? argument)
     {
         if (parameter is null || argument is null || parameter.IsParameter)

@@ -38,7 +38,10 @@ internal sealed class SourceProgram
     public IEnumerable<INamedTypeSymbol> Types =>
         MayBind is null ? Compilations.SelectMany(compilation => GetTypes(compilation.Assembly.GlobalNamespace)) : [];
 
-    /// <summary>Restricts the program for a query about one body: it lists no types, and it has bodies only while this returns true.</summary>
+    /// <summary>
+    /// An optional callback that restricts the program to a query about one body. If it is set, <see cref="Types"/> is empty and
+    /// bodies are available only while it returns true.
+    /// </summary>
     public Func<bool>? MayBind { get; init; }
 
     /// <summary>A type parameter that no source code binds.</summary>
@@ -62,7 +65,7 @@ internal sealed class SourceProgram
 
     public SemanticModel GetModel(SyntaxTree tree) => GetModel(_compilationsByTree[tree], tree);
 
-    /// <summary>Returns the extension methods with a name, for calls that the compiler could not bind.</summary>
+    /// <summary>Returns the extension methods with the given name, for calls that the compiler could not bind.</summary>
     public IEnumerable<IMethodSymbol> GetExtensionMethods(string name)
     {
         _extensionMethods ??= Types
@@ -73,11 +76,11 @@ internal sealed class SourceProgram
         return _extensionMethods[name];
     }
 
-    /// <summary>Returns the invocations of methods with a name. Nothing is bound.</summary>
+    /// <summary>Returns the invocations of methods with the given name. Matching is by syntax only.</summary>
     public IEnumerable<InvocationExpressionSyntax> GetInvocations(string name) =>
         Trees.SelectMany(tree => TreeNames.NamesInFile(tree, CancellationToken).Calls(name));
 
-    /// <summary>Returns the assignments to members and variables with a name. Nothing is bound.</summary>
+    /// <summary>Returns the assignments to members and variables with the given name. Matching is by syntax only.</summary>
     public IEnumerable<AssignmentExpressionSyntax> GetAssignments(string name) =>
         Trees.SelectMany(tree => TreeNames.NamesInFile(tree, CancellationToken).Assignments(name));
 

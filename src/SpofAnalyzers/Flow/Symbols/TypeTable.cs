@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Creates the <see cref="ClosedType"/> objects of a program and answers questions about its class hierarchy.</summary>
+/// <summary>Creates the <see cref="ClosedType"/> objects of a program and provides queries on its class hierarchy.</summary>
 internal sealed class TypeTable
 {
     private static readonly string[] AritySuffixes = ["", "`1", "`2", "`3"];
@@ -30,9 +30,7 @@ internal sealed class TypeTable
     public static IEnumerable<ITypeParameterSymbol> GetTypeParameters(ITypeSymbol? type) =>
         type is INamedTypeSymbol named ? GetTypeParameters(named.ContainingType).Concat(named.TypeParameters) : [];
 
-    /// <summary>
-    /// Matches a type against a pattern that contains type parameters, and adds what they stand for to the bindings.
-    /// </summary>
+    /// <summary>Matches a type against a pattern that contains type parameters, and adds the inferred arguments to the bindings.</summary>
     public static bool TryUnify(ClosedType pattern, ClosedType type, ref TypeBinding? bindings)
     {
         if (pattern.IsParameter)
@@ -99,11 +97,11 @@ internal sealed class TypeTable
             return Close(type ?? _program.CreateMissingType(MemberGroup.RemoveQualifier(name)), null) ?? GetUnknownArgument();
         });
 
-    /// <summary>Returns the shared object that stands for any object of a type.</summary>
+    /// <summary>Returns the shared placeholder that represents any object of the type.</summary>
     public Instance GetPlaceholder(ClosedType type, bool isExact) =>
         _placeholders.GetOrAdd((type, isExact), _ => new(type) { IsPlaceholder = true, IsExact = isExact });
 
-    /// <summary>Returns the concrete source classes that have a supertype with a simple name.</summary>
+    /// <summary>Returns the concrete classes in source that have a supertype with the given simple name.</summary>
     public IEnumerable<ClosedType> GetClassesBelow(string name)
     {
         _bySupertype ??= SourceTypes
@@ -113,7 +111,7 @@ internal sealed class TypeTable
         return _bySupertype[name];
     }
 
-    /// <summary>Returns the concrete source classes that derive from a library type with a simple name.</summary>
+    /// <summary>Returns the concrete classes in source that derive from a library type with the given simple name.</summary>
     public IEnumerable<ClosedType> GetClassesBelowLibrary(string name) =>
         GetClassesBelow(name).Where(type => type.FindLibraryType(name) is not null);
 
@@ -168,7 +166,10 @@ internal sealed class TypeTable
             _ => definition.ContainingNamespace?.ToDisplayString() + "." + definition.MetadataName,
         };
 
-    /// <summary>Uses an index by the first type argument. Trying each handler for each message would cost their product.</summary>
+    /// <summary>
+    /// Returns the classes that may implement the named type with the given first type argument. An index by that argument avoids
+    /// testing every handler against every message.
+    /// </summary>
     private IEnumerable<ClosedType> GetCandidates(string name, ClosedType? firstArgument)
     {
         if (firstArgument is null or { IsParameter: true })
@@ -205,7 +206,7 @@ internal sealed class TypeTable
         return satisfiesConstraints ? Construct(open, open.Arguments.Select(argument => Substitute(argument, bindings))) : null;
     }
 
-    /// <summary>A missing supertype can derive from any other library type.</summary>
+    /// <summary>Returns true if the argument may satisfy the constraint. A missing supertype can derive from any library type.</summary>
     private static bool MaySatisfy(ClosedType argument, ClosedType constraint) =>
         argument.IsSubtypeOf(constraint) || (!constraint.IsSource && argument.Supertypes.Any(type => type.IsMissing));
 

@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>Members that arrays lack. The <c>ImmutableArray</c> of Roslyn 4.8 has them, but supports no collection expressions.</summary>
+/// <summary>
+/// Adds <c>IsEmpty</c> to arrays. Arrays are used because the <c>ImmutableArray</c> of Roslyn 4.8 does not support collection
+/// expressions.
+/// </summary>
 internal static class ArrayExtensions
 {
     extension<T>(T[] array)

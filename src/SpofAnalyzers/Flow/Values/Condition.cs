@@ -1,12 +1,12 @@
 namespace SpofAnalyzers.Flow;
 
-/// <summary>What a <see cref="ConditionVariable"/> stands for.</summary>
+/// <summary>Specifies what a <see cref="ConditionVariable"/> represents.</summary>
 internal enum VariableKind
 {
-    /// <summary>A configuration value. The deployment decides it.</summary>
+    /// <summary>A configuration value, which depends on the deployment.</summary>
     Setting,
 
-    /// <summary>A property of the HTTP request, such as its path. The route decides it.</summary>
+    /// <summary>A property of the HTTP request, such as its path, which depends on the route.</summary>
     Request,
 
     /// <summary>Whether an earlier remote call has failed.</summary>
@@ -20,9 +20,9 @@ internal enum VariableKind
 }
 
 /// <summary>A variable of a path condition.</summary>
-/// <param name="Kind">What it stands for.</param>
+/// <param name="Kind">The kind of variable.</param>
 /// <param name="Key">The configuration key, or another text that identifies the variable. Case is ignored.</param>
-/// <param name="Reason">Why its value is unknown; null for a setting.</param>
+/// <param name="Reason">The reason why the value is unknown, or null for a setting.</param>
 internal sealed record ConditionVariable(VariableKind Kind, string Key, string? Reason = null)
 {
     public int CompareTo(ConditionVariable other) =>
@@ -66,10 +66,10 @@ internal sealed class Condition : IEquatable<Condition>
 
     public static Condition False { get; } = new(false);
 
-    /// <summary>Holds in code that runs only after a remote call has failed.</summary>
+    /// <summary>The condition that is true in code that runs only after a remote call has failed.</summary>
     public static Condition AfterFailure { get; } = Test(new(VariableKind.Failure, ""));
 
-    /// <summary>Replaces a condition that exceeds <see cref="InterpreterLimits.ConditionSize"/>.</summary>
+    /// <summary>The unknown condition that replaces one larger than <see cref="InterpreterLimits.ConditionSize"/>.</summary>
     public static Condition TooComplex { get; } =
         Test(new(VariableKind.Choice, "", "it depends on more conditions than the analysis tracks"));
 
@@ -80,7 +80,7 @@ internal sealed class Condition : IEquatable<Condition>
     /// <summary>Returns the condition that a variable has a value.</summary>
     public static Condition Test(ConditionVariable variable, string value = TrueText) => new(variable, [(value, True)], False);
 
-    /// <summary>Returns the condition that a setting has a value, in any case. An empty value means that it is not set.</summary>
+    /// <summary>Returns the condition that a setting has the given value, ignoring case. An empty value means "not set".</summary>
     public static Condition TestSetting(string key, string value) =>
         Test(new(VariableKind.Setting, key), value.ToLowerInvariant());
 
@@ -107,7 +107,7 @@ internal sealed class Condition : IEquatable<Condition>
         return new(_variable, Array.ConvertAll(_cases, @case => (@case.Value, @case.Then.Not())), _otherwise!.Not());
     }
 
-    /// <summary>Returns the condition under which some values of the selected variables satisfy this one.</summary>
+    /// <summary>Removes the selected variables by existential quantification.</summary>
     public Condition Eliminate(Func<ConditionVariable, bool> selects)
     {
         if (_variable is null)
@@ -268,7 +268,7 @@ internal sealed class Condition : IEquatable<Condition>
         return CreateNode(_variable!, cases, Combine(_otherwise!, later, absorbing));
     }
 
-    /// <summary>Substitutes the variables for which the fact leaves one branch.</summary>
+    /// <summary>Substitutes the variables whose value <paramref name="fact"/> determines.</summary>
     private Condition RemoveForcedVariables(Condition fact)
     {
         var result = this;

@@ -23,16 +23,16 @@ internal sealed record Instance(ClosedType? Type) : Value
     /// <summary>True for an object that lives as long as the process: a singleton service, or one that a singleton has created.</summary>
     public bool IsSingleton { get; init; }
 
-    /// <summary>True for a hosted service, job or consumer. Its work is not done if it only logs a failure.</summary>
+    /// <summary>True for a hosted service, job or consumer. For these, a failure that is only logged still counts as a failure.</summary>
     public bool IsWorker { get; set; }
 
-    /// <summary>True if a calling context must keep the object apart from others of its type.</summary>
+    /// <summary>True if calling contexts must distinguish this object from other objects of its type.</summary>
     public bool IsPinned { get; set; }
 
-    /// <summary>True for an object that a method creates or returns after a failure. Its callers see it as that method left it.</summary>
+    /// <summary>True for an object that a method creates or returns after a failure. Callers see its state at the return.</summary>
     public bool IsFailureResult { get; set; }
 
-    /// <summary>True if a body returns it instead of its normal result, so that its members tell callers about the failure.</summary>
+    /// <summary>True if a method returns this object instead of its normal result, so its members signal the failure.</summary>
     public bool ReportsFailure { get; set; }
 
     /// <summary>True once library code, which can change its properties, has received the object.</summary>
@@ -59,7 +59,7 @@ internal sealed record Instance(ClosedType? Type) : Value
     /// <summary>True if the collection can contain more than <see cref="Elements"/>.</summary>
     public bool HasUnknownElements { get; set; }
 
-    /// <summary>True for an empty collection that stands in for the result of a failed call.</summary>
+    /// <summary>True for an empty collection that is returned as the fallback for a failed call.</summary>
     public bool IsEmptyFallback => this is { IsFailureResult: true, Elements: [], HasUnknownElements: false };
 
     /// <summary>The values that were assigned to its fields and properties.</summary>

@@ -77,7 +77,7 @@ internal sealed record Setting(string Key) : Value
 
     public Setting GetChild(string name) => new(ConfigurationReads.Join(Key, name));
 
-    /// <summary>Returns the setting where it is set, and another value elsewhere.</summary>
+    /// <summary>Returns a value that is this setting if it is set, and the fallback otherwise.</summary>
     public Value WithDefault(Value fallback) => Union.Create([new(this, Is("").Not()), new(fallback, Is(""))]);
 }
 
@@ -88,7 +88,7 @@ internal sealed record TextValue(ValueList<Value> Parts) : Value;
 /// <param name="Syntax">The expression that supplies it; null if there is none.</param>
 internal sealed record TextHole(SyntaxNode? Syntax) : Value;
 
-/// <summary>A Boolean that depends on condition variables. Both conditions hold where the result is unknown.</summary>
+/// <summary>Represents a Boolean that depends on condition variables. If both conditions hold, the result is unknown.</summary>
 internal sealed record Test(Condition WhenTrue, Condition WhenFalse) : Value
 {
     public static Test Undecided { get; } = new(Condition.True, Condition.True);
@@ -163,7 +163,7 @@ internal sealed record Union(ValueList<Option> Options) : Value
         };
     }
 
-    /// <summary>Returns true for a value that adds nothing to an unknown one, because it leads to no code.</summary>
+    /// <summary>Returns true for plain data. It cannot lead to code, so <see cref="Value.Unknown"/> can absorb it in a union.</summary>
     private static bool IsData(Value value) => value is Constant or EnumMember or TextValue or Test or TypeValue;
 
     private static void Add(List<Option> options, Option added)
@@ -216,7 +216,7 @@ internal sealed record Thrown(ValueList<ClosedType> Types, bool IsOutage) : Valu
     public bool IsCausedByOutage { get; init; } = IsOutage;
 }
 
-/// <summary>The result of a call that ends the work on every path.</summary>
+/// <summary>Represents the result of a call that fails on every path.</summary>
 /// <param name="Outcome">A <see cref="Thrown"/> exception, or the <see cref="ErrorValue"/> that the call reports.</param>
 internal sealed record Aborted(Value Outcome) : Value;
 

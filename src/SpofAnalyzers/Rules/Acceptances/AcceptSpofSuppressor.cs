@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Takes out of a build what <c>[AcceptSpof]</c> accepts.</summary>
+/// <summary>Suppresses the diagnostics that an <c>[AcceptSpof]</c> attribute accepts.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class AcceptSpofSuppressor : DiagnosticSuppressor
 {

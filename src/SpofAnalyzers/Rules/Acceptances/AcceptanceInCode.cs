@@ -1,21 +1,21 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// An <c>[AcceptSpof]</c>: someone takes the risk of what one rule reports in a member, a type or an assembly. Whether its day is over is
-/// for the tool to say, so that a build gives the same tomorrow.
+/// Represents an <c>[AcceptSpof]</c> attribute, which accepts the findings of one rule in a member, a type or an assembly. Only the
+/// tool checks the expiration date, so that the result of a build does not depend on the day.
 /// </summary>
-/// <param name="Owner">Who answers for it; null when not said.</param>
-/// <param name="Until">Last day, as written; null when not said.</param>
-/// <param name="Reason">Why; null when not said.</param>
-/// <param name="At">The attribute.</param>
+/// <param name="Owner">The person or team that is responsible, or null if not specified.</param>
+/// <param name="Until">The last valid day, as written, or null if not specified.</param>
+/// <param name="Reason">The justification, or null if not specified.</param>
+/// <param name="At">The location of the attribute.</param>
 internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Reason, Location At)
 {
-    /// <summary>The acceptance that covers what a rule reports at a place, the innermost one; null when there is none.</summary>
-    /// <param name="ruleId">The rule.</param>
-    /// <param name="location">What it reports; a place outside of the code is covered by the assembly only.</param>
+    /// <summary>Returns the innermost acceptance that covers a finding, or null if there is none.</summary>
+    /// <param name="ruleId">The ID of the rule.</param>
+    /// <param name="location">The location of the finding. Only an assembly attribute covers a location outside source code.</param>
     /// <param name="compilation">The compilation.</param>
-    /// <param name="model">Gives the model of a file.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <param name="model">Returns the semantic model of a file.</param>
+    /// <param name="cancellationToken">Cancels the search.</param>
     public static AcceptanceInCode? AcceptanceAt(
         string ruleId,
         Location location,
@@ -76,7 +76,7 @@ internal sealed record AcceptanceInCode(string? Owner, string? Until, string? Re
         return null;
     }
 
-    /// <summary>In the tool the package with the attribute may be missing: then its name says what is meant.</summary>
+    /// <summary>Returns true for the attribute class. It is matched by name if its package is missing, as can happen in the tool.</summary>
     private static bool IsAcceptance(INamedTypeSymbol? type) =>
         type
             is { TypeKind: TypeKind.Error, Name: "AcceptSpof" or "AcceptSpofAttribute" }

@@ -3,8 +3,8 @@ using SpofAnalyzers.Health;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF5001: an orchestrator or a load balancer can only take an instance out that it can ask. Without an endpoint for it, an instance that
-/// answers nothing but errors stays in rotation until someone notices.
+/// SPOF5001: Reports a web service without a health check endpoint. An orchestrator or load balancer cannot detect a broken instance,
+/// so the instance stays in rotation until someone notices.
 /// </summary>
 internal sealed class Spof5001() : OperationRule(Rule)
 {
@@ -29,7 +29,7 @@ internal sealed class Spof5001() : OperationRule(Rule)
         "MapReverseProxy",
     ];
 
-    /// <summary>Hosts whose platform looks after the instances itself.</summary>
+    /// <summary>The assemblies of serverless hosts, whose platform manages the health of instances.</summary>
     private static readonly string[] Serverless =
     [
         "Microsoft.Azure.Functions.Worker",
@@ -49,28 +49,37 @@ internal sealed class Spof5001() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.AspNetCore.Routing"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation is IInvocationOperation call
-        && Starts(call)
-        && !Serverless.Any(context.ReferencedAssemblies.Contains)
-        && Endpoint(context, cancellationToken) is { } endpoint
-        && !HealthMappings.All(context, cancellationToken).Any()
-        && !OtherHealthEndpoints.Exist(context, cancellationToken)
-        && !OutsideSetup.Exists(context, cancellationToken)
-            ? Finding(call.NameLocation(), Fix) with
-            {
-                AdditionalLocations = ImmutableArray.Create(endpoint.NameLocation()),
-            }
-            : null;
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (operation is not IInvocationOperation call || !Starts(call) || Serverless.Any(context.ReferencedAssemblies.Contains))
+        {
+            return null;
+        }
 
-    /// <summary>The place where the application is complete: <c>app.Run()</c>, or the endpoints of a <c>Startup</c> class.</summary>
+        if (Endpoint(context, cancellationToken) is not { } endpoint || MayHaveHealthEndpoint(context, cancellationToken))
+        {
+            return null;
+        }
+
+        return Finding(call.NameLocation(), Fix) with
+        {
+            AdditionalLocations = ImmutableArray.Create(endpoint.NameLocation()),
+        };
+    }
+
+    private static bool MayHaveHealthEndpoint(FactContext context, CancellationToken cancellationToken) =>
+        HealthMappings.All(context, cancellationToken).Any()
+        || OtherHealthEndpoints.Exist(context, cancellationToken)
+        || OutsideSetup.Exists(context, cancellationToken);
+
+    /// <summary>Returns true for the call that completes the setup: <c>app.Run()</c>, or <c>UseEndpoints</c> in a <c>Startup</c> class.</summary>
     private static bool Starts(IInvocationOperation call) =>
         call.TargetMethod.Name == "UseEndpoints"
             ? call.TargetMethod.ContainingType.Name == "EndpointRoutingApplicationBuilderExtensions"
                 && call.Receiver()?.Unwrapped().Type?.Name == "IApplicationBuilder"
             : call.TargetMethod.ContainingType.Name == "WebApplication";
 
-    /// <summary>A call that maps an endpoint of the service's own.</summary>
+    /// <summary>Returns the first call that maps an application endpoint outside Development, or null.</summary>
     private static IInvocationOperation? Endpoint(FactContext context, CancellationToken cancellationToken) =>
         Mappings
             .SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))

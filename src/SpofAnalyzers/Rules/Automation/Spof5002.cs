@@ -3,12 +3,12 @@ using SpofAnalyzers.Health;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF5002: probes ask the endpoint in production, where it is not mapped. An orchestrator without an answer either restarts what is healthy or,
-/// once the probe has been removed, sends traffic to what is broken.
+/// SPOF5002: Reports health check endpoints that are mapped only in Development. In production, the orchestrator either restarts
+/// healthy instances or, once the probe has been removed, sends traffic to broken ones.
 /// </summary>
 internal sealed class Spof5002() : OperationRule(Rule)
 {
-    /// <summary>The method of the Aspire template whose source is in another project.</summary>
+    /// <summary>The method of the Aspire ServiceDefaults template, whose source is in another project.</summary>
     private const string DefaultEndpoints = "MapDefaultEndpoints";
 
     private const string Fix =
@@ -26,7 +26,7 @@ internal sealed class Spof5002() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.AspNetCore.Diagnostics.HealthChecks"];
 
-    /// <summary>Libraries too: that is where a solution keeps what its services map.</summary>
+    /// <summary>Includes libraries, because solutions often keep shared endpoint mappings there.</summary>
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Library;
 
@@ -49,7 +49,7 @@ internal sealed class Spof5002() : OperationRule(Rule)
         var choice = DevelopmentOnly.Choice(mapping)?.Syntax;
         var scope = choice ?? mapping.Syntax.FirstAncestorOrSelf<MemberDeclarationSyntax>();
         if (
-            all.Any(m => m.Syntax.SpanStart < mapping.Syntax.SpanStart && IsUnder(scope, m.Syntax)) // Several under one condition are one finding.
+            all.Any(m => m.Syntax.SpanStart < mapping.Syntax.SpanStart && IsUnder(scope, m.Syntax)) // Report once per condition.
             || all.Any(m => !HealthMappings.IsForDevelopment(m, context, cancellationToken))
             || OtherHealthEndpoints.Exist(context, cancellationToken)
         )
@@ -70,28 +70,41 @@ internal sealed class Spof5002() : OperationRule(Rule)
     private static bool IsUnder(SyntaxNode? scope, SyntaxNode node) =>
         scope is not null && scope.SyntaxTree == node.SyntaxTree && scope.Span.Contains(node.Span);
 
-    /// <summary>The template maps in development only; a solution that has changed it shows so in its source, where that is at hand.</summary>
+    /// <summary>
+    /// Analyzes a call of <c>MapDefaultEndpoints</c>. The template maps health checks only in Development, unless its source is available
+    /// and shows otherwise.
+    /// </summary>
     private RuleFinding? OfTemplate(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var method = call.TargetMethod;
-        return
-            context.Options.ApplicationKind == ApplicationKind.Server
-            && method.Extended() is not null
-            && method.DeclaringClass()
-                is { Name: "Extensions", ContainingNamespace: { Name: "Hosting", ContainingNamespace.Name: "Extensions" } }
-            && !SymbolEqualityComparer.Default.Equals(method.ContainingAssembly, context.Compilation.Assembly)
-            && !context.Options.HealthMethods.Contains(method.Name)
-            && !MapsInProduction(method, cancellationToken)
-            && !HealthMappings.All(context, cancellationToken).Any()
-            && !OtherHealthEndpoints.Exist(context, cancellationToken)
-            ? Finding(call.NameLocation(), Fix, "'MapDefaultEndpoints' (ServiceDefaults template) maps health checks") with
-            {
-                Severity = DiagnosticSeverity.Info,
-            }
-            : null;
+        if (context.Options.ApplicationKind != ApplicationKind.Server || !IsTemplateMethodInOtherProject(method, context))
+        {
+            return null;
+        }
+
+        var hasProductionEndpoint =
+            context.Options.HealthMethods.Contains(method.Name)
+            || MapsInProduction(method, cancellationToken)
+            || HealthMappings.All(context, cancellationToken).Any()
+            || OtherHealthEndpoints.Exist(context, cancellationToken);
+        if (hasProductionEndpoint)
+        {
+            return null;
+        }
+
+        return Finding(call.NameLocation(), Fix, "'MapDefaultEndpoints' (ServiceDefaults template) maps health checks").AsInfo();
     }
 
-    /// <summary>True when the source of the method maps outside of any check for development; nothing is bound, it is another project.</summary>
+    private static bool IsTemplateMethodInOtherProject(IMethodSymbol method, FactContext context) =>
+        method.Extended() is not null
+        && method.DeclaringClass()
+            is { Name: "Extensions", ContainingNamespace: { Name: "Hosting", ContainingNamespace.Name: "Extensions" } }
+        && !SymbolEqualityComparer.Default.Equals(method.ContainingAssembly, context.Compilation.Assembly);
+
+    /// <summary>
+    /// Returns true if the method maps a health endpoint outside any check for Development. Only syntax is used, because the method is
+    /// in another project.
+    /// </summary>
     private static bool MapsInProduction(IMethodSymbol method, CancellationToken cancellationToken) =>
         (method.ReducedFrom ?? method)
             .DeclaringSyntaxReferences.Select(r => r.GetSyntax(cancellationToken))

@@ -3,8 +3,8 @@ using SpofAnalyzers.Health;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF5003: a liveness probe restarts what does not answer it well. When its answer includes the database, an outage of the database restarts
-/// every instance, again and again, and what could have been served without it is lost too.
+/// SPOF5003: Reports a liveness endpoint that checks a remote dependency. An outage of that dependency restarts every instance
+/// repeatedly, so requests that do not need it fail too.
 /// </summary>
 internal sealed class Spof5003() : OperationRule(Rule)
 {
@@ -23,24 +23,37 @@ internal sealed class Spof5003() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.AspNetCore.Diagnostics.HealthChecks"];
 
-    /// <summary>Libraries too: that is where a solution keeps what its services map.</summary>
+    /// <summary>Includes libraries, because solutions often keep shared endpoint mappings there.</summary>
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Library;
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation is IInvocationOperation mapping
-        && HealthMappings.Is(mapping)
-        && HealthMappings.Path(mapping) is { } path
-        && HealthPath.IsLiveness(path)
-        && RunsAll(mapping.Arguments.Argument("options"))
-        && !HealthMappings.IsForDevelopment(mapping, context, cancellationToken)
-        && DependencyChecks.First(context, cancellationToken) is { } check
-            ? Finding(mapping.NameLocation(), Fix, path, check.TargetMethod.Name)
-                .AlsoAt(check.NameLocation())
-                .With("dependencyKind", "health")
-            : null;
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (operation is not IInvocationOperation mapping || !HealthMappings.Is(mapping))
+        {
+            return null;
+        }
 
-    /// <summary>True without options, and with options in sight that leave nothing out.</summary>
+        if (HealthMappings.Path(mapping) is not { } path || !HealthPath.IsLiveness(path))
+        {
+            return null;
+        }
+
+        if (
+            !RunsAll(mapping.Arguments.Argument("options"))
+            || HealthMappings.IsForDevelopment(mapping, context, cancellationToken)
+            || DependencyChecks.First(context, cancellationToken) is not { } check
+        )
+        {
+            return null;
+        }
+
+        return Finding(mapping.NameLocation(), Fix, path, check.TargetMethod.Name)
+            .AlsoAt(check.NameLocation())
+            .With("dependencyKind", "health");
+    }
+
+    /// <summary>Returns true if there are no options, or if the options are known to filter out no check.</summary>
     private static bool RunsAll(IOperation? options)
     {
         if (options is null || options.Core().ConstantValue is { HasValue: true, Value: null })

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF5004: when a background service fails, the host stops, so that something restarts it. A host that ignores the failure goes on without
-/// the service: it looks healthy, and the work is not done.
+/// SPOF5004: Reports a host that ignores background service exceptions. By default, the host stops so that it can be restarted.
+/// Otherwise it stays up and looks healthy while the work is not done.
 /// </summary>
 internal sealed class Spof5004() : OperationRule(Rule)
 {

@@ -2,7 +2,7 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF5004, the other shape: a worker whose whole loop stands in a <c>try</c> that swallows every exception ends at the first one.</summary>
+/// <summary>SPOF5004: Reports a worker whose loop is inside a <c>try</c> that swallows all exceptions, so the first one ends it.</summary>
 internal sealed class Spof5004Worker() : TypeRule(Spof5004.Rule)
 {
     private const string Fix =
@@ -16,7 +16,7 @@ internal sealed class Spof5004Worker() : TypeRule(Spof5004.Rule)
             ? Finding(clause.CatchKeyword.GetLocation(), Fix, $"'{type.Name}' swallows exceptions that end its loop")
             : null;
 
-    /// <summary>The handler that ends the method without a trace.</summary>
+    /// <summary>Returns the catch clause that silently ends the loop and the method, or null.</summary>
     private static ICatchClauseOperation? Swallowing(IBlockOperation body)
     {
         ITryOperation? last = null;
@@ -32,18 +32,17 @@ internal sealed class Spof5004Worker() : TypeRule(Spof5004.Rule)
                 default:
                     if (last is not null)
                     {
-                        return null; // Something comes after it, which may tell.
+                        return null; // A later statement may report the failure.
                     }
 
                     break;
             }
         }
 
-        return
+        var hasUnprotectedLoop =
             last?.Body.Operations.OfType<ILoopOperation>()
-                .Any(l => !l.Descendants().OfType<ICatchClauseOperation>().Any(CatchesAll)) == true
-            ? last.Catches.FirstOrDefault(c => CatchesAll(c) && DoesNothing(c.Handler))
-            : null;
+                .Any(l => !l.Descendants().OfType<ICatchClauseOperation>().Any(CatchesAll)) == true;
+        return hasUnprotectedLoop ? last!.Catches.FirstOrDefault(c => CatchesAll(c) && DoesNothing(c.Handler)) : null;
     }
 
     private static bool CatchesAll(ICatchClauseOperation handler) =>

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF5005: instances are stopped all the time: deployments, scaling in, drained nodes. Redundancy covers for that only if each finishes what it
-/// has begun; an instance that is cut off loses it, however many others there are.
+/// SPOF5005: Reports a shutdown that does not wait for in-flight work. Deployments, scale-in and node drains stop instances
+/// routinely, and other replicas cannot recover the work of an instance that is cut off.
 /// </summary>
 internal sealed class Spof5005() : OperationRule(Rule)
 {

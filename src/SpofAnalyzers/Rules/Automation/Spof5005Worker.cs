@@ -2,12 +2,12 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF5005, the other shape: a worker that never looks at its token writes until the process is killed under it.</summary>
+/// <summary>SPOF5005: Reports a worker that ignores its stopping token, so it keeps writing until the process is killed.</summary>
 internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
 {
     private const string Fix = "Exit the loop when the token is canceled. Pass the token to every call that the loop awaits.";
 
-    /// <summary>First words of methods that change something outside of the process.</summary>
+    /// <summary>The leading verbs of methods that change state outside the process.</summary>
     private static readonly string[] Writing =
     [
         "Save",
@@ -30,26 +30,42 @@ internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
 
     public override IReadOnlyList<string> Bases => ["BackgroundService"];
 
-    public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken) =>
-        BackgroundLoop.Method(type) is { } method
-        && method.Parameters[0].Locations.FirstOrDefault() is { IsInSource: true } at
-        && BackgroundLoop.Body(type, context, cancellationToken) is { } body
-        && !IsUsed(method.Parameters[0], body)
-        && body.Descendants().OfType<ILoopOperation>().Any(l => NeverEnds(l) && Writes(l))
-        && !StopsOtherwise(type)
-            ? Finding(
-                at,
-                Fix,
-                $"The loop in '{type.Name}' ignores '{method.Parameters[0].Name}'",
-                "Exit the loop when the token is canceled"
-            )
-            : null;
+    public override RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
+    {
+        if (BackgroundLoop.Method(type) is not { } method)
+        {
+            return null;
+        }
+
+        var stoppingToken = method.Parameters[0];
+        if (
+            stoppingToken.Locations.FirstOrDefault() is not { IsInSource: true } location
+            || BackgroundLoop.Body(type, context, cancellationToken) is not { } body
+            || IsUsed(stoppingToken, body)
+        )
+        {
+            return null;
+        }
+
+        var hasEndlessWritingLoop = body.Descendants().OfType<ILoopOperation>().Any(l => NeverEnds(l) && Writes(l));
+        if (!hasEndlessWritingLoop || StopsOtherwise(type))
+        {
+            return null;
+        }
+
+        return Finding(
+            location,
+            Fix,
+            $"The loop in '{type.Name}' ignores '{stoppingToken.Name}'",
+            "Exit the loop when the token is canceled"
+        );
+    }
 
     private static bool IsUsed(IParameterSymbol token, IOperation body) =>
         body.Descendants()
             .Any(o => o is IParameterReferenceOperation use && SymbolEqualityComparer.Default.Equals(use.Parameter, token));
 
-    /// <summary><c>while (true)</c>, <c>for (;;)</c>, and a timer that is asked without a token.</summary>
+    /// <summary>Returns true for <c>while (true)</c>, <c>for (;;)</c> and a loop on <c>WaitForNextTickAsync</c>.</summary>
     private static bool NeverEnds(ILoopOperation loop) =>
         loop switch
         {
@@ -68,7 +84,7 @@ internal sealed class Spof5005Worker() : TypeRule(Spof5005.Rule)
                 && CallVerbs.StartsWithWord(method.Name, Writing)
             );
 
-    /// <summary>A service with its own way to stop, or that holds what tells of the end of the process.</summary>
+    /// <summary>Returns true if the service declares <c>StopAsync</c>, or has a field that can signal shutdown.</summary>
     private static bool StopsOtherwise(INamedTypeSymbol type) =>
         type.GetMembers("StopAsync").Length > 0
         || type.GetMembers()

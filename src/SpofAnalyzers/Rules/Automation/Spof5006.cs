@@ -1,8 +1,9 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF5006: every replica migrates when it starts. A migration that fails, or a database that is away, keeps all of them from starting, and new
-/// schema meets old code while the others still run. Off by default: with one replica it is a fair choice.
+/// SPOF5006: Reports a database migration that every replica runs at startup. A failed migration or an unavailable database keeps all
+/// replicas from starting, and old replicas run against the new schema. The rule is off by default, because this is reasonable for a
+/// single replica.
 /// </summary>
 internal sealed class Spof5006() : OperationRule(Rule)
 {
@@ -47,17 +48,29 @@ internal sealed class Spof5006() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.EntityFrameworkCore"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation is IInvocationOperation call
-        && call.TargetMethod.ContainingType.Name is "RelationalDatabaseFacadeExtensions" or "DatabaseFacade"
-        && CodePhase.GetPhase(call, context, cancellationToken) == UsePhase.Startup
-        && !IsChosen(call)
-        && !DevelopmentOnly.Covers(call)
-        && AnswersRequests(context, cancellationToken)
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            operation is not IInvocationOperation call
+            || call.TargetMethod.ContainingType.Name is not ("RelationalDatabaseFacadeExtensions" or "DatabaseFacade")
+        )
+        {
+            return null;
+        }
+
+        var alwaysRunsAtStartup =
+            CodePhase.GetPhase(call, context, cancellationToken) == UsePhase.Startup
+            && !IsChosen(call)
+            && !DevelopmentOnly.Covers(call);
+        return alwaysRunsAtStartup && AnswersRequests(context, cancellationToken)
             ? Finding(call.NameLocation(), Fix, call.TargetMethod.Name)
             : null;
+    }
 
-    /// <summary>True under a condition that may be a switch for one process of many; one that asks the database itself is none.</summary>
+    /// <summary>
+    /// Returns true if a condition may restrict the call to one of several processes. A condition that only queries the database or
+    /// tests for Development does not count.
+    /// </summary>
     private static bool IsChosen(IOperation call)
     {
         for (IOperation? at = call.Parent, below = call; at is not null; below = at, at = at.Parent)
@@ -81,7 +94,7 @@ internal sealed class Spof5006() : OperationRule(Rule)
     private static bool AsksDatabase(IOperation condition) =>
         condition.DescendantsAndSelf().OfType<IInvocationOperation>().Any(c => Questions.Contains(c.TargetMethod.Name));
 
-    /// <summary>A program that only migrates is the remedy and not the risk.</summary>
+    /// <summary>Returns true if the program maps endpoints. A program that only migrates is the recommended fix and is not reported.</summary>
     private static bool AnswersRequests(FactContext context, CancellationToken cancellationToken) =>
         Endpoints.Any(n => CallSearch.CallsByName(n, context, cancellationToken).Any());
 }

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF5007: what an AppHost adds is what it deploys. A store is one container with one volume, a project one instance, unless the AppHost
-/// says otherwise.
+/// SPOF5007: Reports Aspire AppHost resources that deploy as a single instance. By default, a data store is one container with one
+/// volume, and a project has one replica.
 /// </summary>
 internal sealed class Spof5007() : OperationRule(Rule)
 {
@@ -42,7 +42,7 @@ internal sealed class Spof5007() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Assemblies => ["Aspire.Hosting"];
 
-    /// <summary>An AppHost is a program that serves nobody.</summary>
+    /// <summary>Includes tools, because an AppHost serves no requests and is classified as one.</summary>
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Tool;
 
@@ -65,32 +65,34 @@ internal sealed class Spof5007() : OperationRule(Rule)
             return null;
         }
 
-        return method.Name != "AddProject"
-            ? uses.IsReferenced
-                ? Finding(
-                        call.NameLocation(),
-                        FixStore,
-                        name,
-                        "container",
-                        "it is unavailable to every project that references it",
-                        "Publish it as a managed resource"
-                    )
-                    .With("dependencyKind", "store")
-                    .With("host", name)
-                : null
-            : uses.Call("WithExternalHttpEndpoints") is not null && IsOneInstance(uses.Call("WithReplicas"))
-                ? Finding(
+        if (method.Name != "AddProject")
+        {
+            if (!uses.IsReferenced)
+            {
+                return null;
+            }
+
+            return Finding(
                     call.NameLocation(),
-                    FixProject,
+                    FixStore,
                     name,
-                    "replica",
-                    "its public endpoints are down",
-                    "Add WithReplicas(2)"
+                    "container",
+                    "it is unavailable to every project that references it",
+                    "Publish it as a managed resource"
                 )
-                : null;
+                .With("dependencyKind", "store")
+                .With("host", name);
+        }
+
+        if (uses.Call("WithExternalHttpEndpoints") is null || !IsOneInstance(uses.Call("WithReplicas")))
+        {
+            return null;
+        }
+
+        return Finding(call.NameLocation(), FixProject, name, "replica", "its public endpoints are down", "Add WithReplicas(2)");
     }
 
-    /// <summary>True without a count, which means 1, and with a constant below two.</summary>
+    /// <summary>Returns true if there is no <c>WithReplicas</c> call, which means one replica, or if its count is below two.</summary>
     private static bool IsOneInstance(IInvocationOperation? replicas) =>
         replicas is null || replicas.Arguments.Argument("replicas").ConstantNumber() is < 2;
 
@@ -99,7 +101,7 @@ internal sealed class Spof5007() : OperationRule(Rule)
         || method.StartsWith("AsAzure", StringComparison.Ordinal)
         || method == "ExcludeFromManifest";
 
-    /// <summary>True under any condition, such as whether the AppHost runs or publishes: what is deployed is then a choice.</summary>
+    /// <summary>Returns true inside any conditional branch, such as a test for publish mode. The deployed resource is then unknown.</summary>
     private static bool IsChosen(IOperation operation)
     {
         for (IOperation? at = operation.Parent, below = operation; at is not null; below = at, at = at.Parent)

@@ -5,7 +5,7 @@ using SpofAnalyzers.Facts;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF5008: tells at a route, a consumer or a job what it needs, as far as one compilation shows it.</summary>
+/// <summary>SPOF5008: Lists the dependencies of each route, consumer and job, as far as one compilation shows them.</summary>
 internal sealed class Spof5008() : FactRule(Rule)
 {
     private static readonly DiagnosticDescriptor Rule = Describe(
@@ -17,7 +17,7 @@ internal sealed class Spof5008() : FactRule(Rule)
         isEnabledByDefault: false
     );
 
-    /// <summary>The tool follows entries through all projects, and says it in its own reports.</summary>
+    /// <summary>Returns no findings, because the tool analyzes entry points across all projects and has its own report.</summary>
     public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) => [];
 
     public override IEnumerable<RuleFinding> JudgeOperation(

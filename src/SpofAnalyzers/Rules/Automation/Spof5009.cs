@@ -2,7 +2,10 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF5009: what a background service throws stops its host. A dependency of one loop then becomes one of every request that the process answers.</summary>
+/// <summary>
+/// SPOF5009: Reports an unhandled remote call in the loop of a background service. Its exception stops the host, so the dependency
+/// of one loop becomes a dependency of every request that the process serves.
+/// </summary>
 internal sealed class Spof5009() : TypeRule(Rule)
 {
     private const string Fix = "Catch the exception inside the loop. Log it and wait before the next iteration.";
@@ -31,22 +34,22 @@ internal sealed class Spof5009() : TypeRule(Rule)
         }
 
         var work = new RemoteWork(context, cancellationToken);
-        return
-            body.InThisFunction()
-                .Where(o =>
-                    o
-                        is IWhileLoopOperation
-                            or IForEachLoopOperation { IsAsynchronous: true }
-                            or IForLoopOperation { Condition: null }
-                )
-                .Select(work.FailingIn)
-                .FirstOrDefault(c => c is not null)
-                is { } call
-            ? Finding(type.Locations[0], Fix, type.Name, call.TargetMethod.Name).AlsoAt(call.NameLocation())
-            : null;
+        var loops = body.InThisFunction()
+            .Where(o =>
+                o
+                    is IWhileLoopOperation
+                        or IForEachLoopOperation { IsAsynchronous: true }
+                        or IForLoopOperation { Condition: null }
+            );
+        if (loops.Select(work.FailingIn).FirstOrDefault(c => c is not null) is not { } call)
+        {
+            return null;
+        }
+
+        return Finding(type.Locations[0], Fix, type.Name, call.TargetMethod.Name).AlsoAt(call.NameLocation());
     }
 
-    /// <summary>A process that only runs its loop may as well end and be started again.</summary>
+    /// <summary>Returns true if the process may serve requests. A process that only runs the loop can safely exit and restart.</summary>
     private static bool AnswersRequests(FactContext context, CancellationToken cancellationToken) =>
         context.Options.IsLayer
         || context

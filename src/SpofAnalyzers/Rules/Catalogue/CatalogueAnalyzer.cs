@@ -3,8 +3,8 @@ using Microsoft.CodeAnalysis.Diagnostics;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// Runs rules of the catalogue while the code is typed. One analyzer for many rules: each operation is looked up once by its name, whatever
-/// the number of rules.
+/// Runs catalog rules in the compiler and the IDE. One analyzer hosts many rules, so each operation is looked up once by name,
+/// regardless of the number of rules.
 /// </summary>
 public abstract class CatalogueAnalyzer : SpofAnalyzer
 {
@@ -117,16 +117,16 @@ public abstract class CatalogueAnalyzer : SpofAnalyzer
     }
 }
 
-/// <summary>Rules about facts, which follow values and calls through the whole program.</summary>
+/// <summary>Runs the default rules that follow values and calls through the whole program.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class FactRulesAnalyzer()
     : CatalogueAnalyzer(RuleCatalogue.All.Where(r => r is FactRule && r.Descriptor.IsEnabledByDefault));
 
-/// <summary>All other rules that are on by default.</summary>
+/// <summary>Runs the default rules that <see cref="FactRulesAnalyzer"/> does not run.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class DefaultRulesAnalyzer()
     : CatalogueAnalyzer(RuleCatalogue.All.Where(r => r is not FactRule && r.Descriptor.IsEnabledByDefault));
 
-/// <summary>Rules that a team switches on: as long as it does not, the compiler does not even start this one.</summary>
+/// <summary>Runs the rules that are disabled by default. The compiler skips this analyzer unless one of them is enabled.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class OptInRulesAnalyzer() : CatalogueAnalyzer(RuleCatalogue.All.Where(r => !r.Descriptor.IsEnabledByDefault));

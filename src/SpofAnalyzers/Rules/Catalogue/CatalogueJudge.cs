@@ -2,14 +2,15 @@ using SpofAnalyzers.Facts;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Runs the catalogue over a whole compilation, as the tool does: names first, and only what carries one is bound.</summary>
+/// <summary>Runs the rule catalog over a whole compilation for the tool. Only syntax that matches a rule by name is bound.</summary>
 internal static class CatalogueJudge
 {
-    /// <param name="context">The compilation and what is known about it.</param>
-    /// <param name="facts">What the compilation depends on and holds.</param>
-    /// <param name="trees">Trees to look at; generated files are left out by the caller.</param>
-    /// <param name="settings">Paths of the configuration files.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <summary>Returns the findings of all applicable rules.</summary>
+    /// <param name="context">The compilation and its options.</param>
+    /// <param name="facts">The dependencies and state that were extracted from the compilation.</param>
+    /// <param name="trees">The files to analyze. The caller excludes generated files.</param>
+    /// <param name="settings">The paths of the configuration files.</param>
+    /// <param name="cancellationToken">Cancels the analysis.</param>
     public static IEnumerable<RuleFinding> JudgeCompilation(
         FactContext context,
         CompilationFacts facts,
@@ -74,7 +75,7 @@ internal static class CatalogueJudge
         }
     }
 
-    /// <summary>A rule that is off by default counts where a configuration switches it on for the compilation.</summary>
+    /// <summary>Returns true if the rule is enabled by default, or if the configuration of the compilation enables it.</summary>
     private static bool IsOn(CodeRule rule, FactContext context) =>
         rule.Descriptor.IsEnabledByDefault
         || (
@@ -91,7 +92,10 @@ internal static class CatalogueJudge
             )
         );
 
-    /// <summary>With a descriptor that is on, because the compiler's filter would drop it; what the user switches off in so many words stays off.</summary>
+    /// <summary>
+    /// Marks the finding of a disabled rule as dependent on the deployment. The finding gets an enabled descriptor, because the compiler's
+    /// filter would otherwise drop it. A rule that the user disables explicitly stays disabled.
+    /// </summary>
     private static RuleFinding? OpenWhereOff(RuleFinding? finding, CodeRule rule, FactContext context) =>
         finding is not { Rule: var off } || IsOn(rule, context)
             ? finding

@@ -2,30 +2,31 @@ using SpofAnalyzers.Facts;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>One rule of the catalogue. Instances hold no state; the analyzers and the tool share them.</summary>
+/// <summary>Represents one rule of the catalog. Instances are stateless, and the analyzers and the tool share them.</summary>
 internal abstract class CodeRule(DiagnosticDescriptor descriptor)
 {
     public DiagnosticDescriptor Descriptor { get; } = descriptor;
 
-    /// <summary>Simple names of assemblies that the rule is about: where the project references none of them it costs nothing. Empty: always.</summary>
+    /// <summary>The simple names of assemblies, of which the project must reference one for the rule to run. If empty, it always runs.</summary>
     public virtual IReadOnlyList<string> Assemblies => [];
 
-    /// <summary>True for a rule that is off by default, and that the tool reports all the same where several instances run.</summary>
+    /// <summary>True for a rule that is disabled by default, but that the tool still reports if several replicas run.</summary>
     public virtual bool IsOnWithSeveralInstances => false;
 
-    /// <summary>True when the project references an assembly that the rule is about; without one, nothing that it names can be bound.</summary>
+    /// <summary>Returns true if <see cref="Assemblies"/> is empty, or if the project references one of them.</summary>
     public bool IsReferenced(FactContext context) =>
         Assemblies.Count == 0 || Assemblies.Any(context.ReferencedAssemblies.Contains);
 
-    /// <summary>False for projects that the rule says nothing about; by default it judges servers.</summary>
+    /// <summary>Returns true if the rule applies to the project. By default, it applies only to server applications.</summary>
     public virtual bool AppliesTo(FactContext context) => context.Options.ApplicationKind == ApplicationKind.Server;
 
-    /// <param name="id">Such as <c>SPOF2001</c>; its page is the help.</param>
-    /// <param name="severity">For the usual case; a finding may be weaker or stronger.</param>
-    /// <param name="title">What is wrong, without the place.</param>
-    /// <param name="message">A format with sentences for the problem, the consequence and the action; see <see cref="MessageText"/>.</param>
-    /// <param name="description">Why it matters, in one sentence.</param>
-    /// <param name="isEnabledByDefault">False for what a team switches on.</param>
+    /// <summary>Creates the descriptor of a rule in the Reliability category.</summary>
+    /// <param name="id">The rule ID, such as <c>SPOF2001</c>. It also determines the help link.</param>
+    /// <param name="severity">The default severity. An individual finding can override it.</param>
+    /// <param name="title">A short statement of the problem.</param>
+    /// <param name="message">The message format, which states the problem, consequence and action. See <see cref="MessageText"/>.</param>
+    /// <param name="description">One sentence that explains why the problem matters.</param>
+    /// <param name="isEnabledByDefault">False for an opt-in rule.</param>
     protected static DiagnosticDescriptor Describe(
         string id,
         DiagnosticSeverity severity,
@@ -35,9 +36,10 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
         bool isEnabledByDefault = true
     ) => new(id, title, message, "Reliability", severity, isEnabledByDefault, description, PublicAddress.OfRule(id));
 
-    /// <param name="at">The place to squiggle.</param>
-    /// <param name="fix">What to do, in one or two sentences.</param>
-    /// <param name="arguments">Arguments of the message.</param>
+    /// <summary>Creates a finding of this rule with its default severity.</summary>
+    /// <param name="at">The location to report.</param>
+    /// <param name="fix">The recommended fix, in one or two sentences.</param>
+    /// <param name="arguments">The arguments of the message format.</param>
     protected RuleFinding Finding(Location at, string fix, params string[] arguments) =>
         new(
             Descriptor,
@@ -50,16 +52,16 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
         );
 }
 
-/// <summary>A rule that one call, creation or assignment shows, alone or with what it leads to.</summary>
+/// <summary>Represents a rule that is triggered by an invocation, an object creation or an assignment.</summary>
 internal abstract class OperationRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
 {
-    /// <summary>Names of the methods whose calls are judged.</summary>
+    /// <summary>The names of the methods whose calls are analyzed.</summary>
     public virtual IReadOnlyList<string> Calls => [];
 
-    /// <summary>Simple names of the types whose creations are judged.</summary>
+    /// <summary>The simple names of the types whose creations are analyzed.</summary>
     public virtual IReadOnlyList<string> Creations => [];
 
-    /// <summary>Names of the properties and fields whose assignments are judged, those in object initializers too.</summary>
+    /// <summary>The names of the properties and fields whose assignments are analyzed, including those in object initializers.</summary>
     public virtual IReadOnlyList<string> Assignments => [];
 
     /// <summary>Returns the names that library models add to <see cref="Calls"/>.</summary>
@@ -72,46 +74,50 @@ internal abstract class OperationRule(DiagnosticDescriptor descriptor) : CodeRul
     public virtual IEnumerable<string> GetModeledAssignments(LibraryModels models) => [];
 
     /// <summary>
-    /// False where the syntax alone shows that the rule is not about a node with one of its names. Asked before anything is bound; for rules
-    /// whose names are common words.
+    /// Returns false if syntax alone shows that the rule does not apply to a node with a matching name. It is called before binding, so
+    /// that rules with common names stay cheap.
     /// </summary>
     public virtual bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) => true;
 
-    /// <summary>What the rule says about an operation with one of its names; null when it is not about this one.</summary>
+    /// <summary>Analyzes an operation whose name matches. Returns null if there is nothing to report.</summary>
     public abstract RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken);
 }
 
-/// <summary>A rule that the declaration of a class shows.</summary>
+/// <summary>Represents a rule that is triggered by a class declaration.</summary>
 internal abstract class TypeRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
 {
-    /// <summary>Simple names of the base classes and interfaces whose direct or indirect heirs are judged.</summary>
+    /// <summary>The simple names of the base classes and interfaces whose direct and indirect subclasses are analyzed.</summary>
     public abstract IReadOnlyList<string> Bases { get; }
 
     public abstract RuleFinding? JudgeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken);
 }
 
-/// <summary>A rule about the values of one configuration file.</summary>
+/// <summary>Represents a rule that analyzes the values of one configuration file.</summary>
 internal abstract class SettingsRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
 {
-    /// <param name="path">The file, as <see cref="ConfigurationValue.Path"/> gives it.</param>
-    /// <param name="context">The compilation; its configuration holds the values of all files.</param>
+    /// <summary>Returns the findings for one configuration file.</summary>
+    /// <param name="path">The path of the file, as in <see cref="ConfigurationValue.Path"/>.</param>
+    /// <param name="context">The compilation. Its configuration contains the values of all files.</param>
     public abstract IEnumerable<RuleFinding> JudgeSettings(string path, FactContext context);
 }
 
-/// <summary>A rule about facts that the tool reads of a whole compilation anyway. While the code is typed, each is judged where it shows.</summary>
+/// <summary>
+/// Represents a rule that analyzes extracted facts. The tool passes the facts of a whole compilation. The compiler and the IDE pass
+/// each operation or type instead.
+/// </summary>
 internal abstract class FactRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
 {
-    /// <summary>Findings in the order of their facts.</summary>
+    /// <summary>Returns the findings for a whole compilation, in the order of the facts.</summary>
     public abstract IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context);
 
-    /// <summary>Findings about the facts that a call, a creation or an assignment shows.</summary>
+    /// <summary>Returns the findings for the facts of one invocation, object creation or assignment.</summary>
     public virtual IEnumerable<RuleFinding> JudgeOperation(
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken
     ) => [];
 
-    /// <summary>Findings about the facts that a type shows.</summary>
+    /// <summary>Returns the findings for the facts of one type.</summary>
     public virtual IEnumerable<RuleFinding> JudgeType(
         INamedTypeSymbol type,
         FactContext context,

@@ -4,13 +4,13 @@ using Microsoft.CodeAnalysis.Text;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Builds the context of a compilation from what the compiler hands to an analyzer.</summary>
+/// <summary>Creates the <see cref="FactContext"/> of a compilation from the options that the compiler passes to an analyzer.</summary>
 internal static class FactContexts
 {
-    /// <summary>All rules of one compilation share what is resolved once; a compilation is always asked about with the same options.</summary>
+    /// <summary>The contexts that all rules share. The key omits the options, because they never change for a compilation.</summary>
     private static readonly ConditionalWeakTable<Compilation, StrongBox<FactContext?>> Shared = new();
 
-    /// <summary>Null for projects that no rule looks at (tests and benchmarks).</summary>
+    /// <summary>Returns the shared context, or null for test and benchmark projects, which are not analyzed.</summary>
     public static FactContext? ContextOfCompilation(Compilation compilation, AnalyzerOptions options) =>
         Shared.GetValue(compilation, c => new StrongBox<FactContext?>(Create(c, options))).Value;
 
@@ -42,7 +42,7 @@ internal static class FactContexts
     {
         foreach (var file in options.AdditionalFiles)
         {
-            // Other JSON files may be large and are nobody's business here.
+            // Other JSON files can be large and are irrelevant, so their text is not read.
             if (
                 (ConfigurationFileName.Parse(file.Path) is not null || Catalogue.IsCatalogue(file.Path))
                 && file.GetText() is { } text

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Every rule, one row each: this list, and the table of analyzer releases that the compiler asks for, announce it everywhere.</summary>
+/// <summary>Lists all rules. A new rule must be added here and to the analyzer release tracking file.</summary>
 internal static class RuleCatalogue
 {
     public static IReadOnlyList<CodeRule> All { get; } =
@@ -36,7 +36,7 @@ internal static class RuleCatalogue
         new Spof2016(),
         new Spof2017(),
         new Spof2018(),
-        // SPOF3xxx calls of others
+        // SPOF3xxx remote calls
         new Spof3001(),
         new Spof3002(),
         new Spof3003(),

@@ -2,14 +2,14 @@ using System.Globalization;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>What a rule says about a fact; the analyzer turns it into a diagnostic, the tool into a finding.</summary>
-/// <param name="Rule">Descriptor; carries the default severity.</param>
-/// <param name="Fix">What to do, in one or two sentences; the message and the page say more.</param>
-/// <param name="Severity">Severity for this case; another than that of the descriptor where a rule knows a weaker or a stronger form.</param>
-/// <param name="Location">The place to squiggle.</param>
-/// <param name="AdditionalLocations">Other places that show it.</param>
-/// <param name="Arguments">Arguments of the message format.</param>
-/// <param name="Properties">dependencyKind, host, category, clientName, configKey as far as known.</param>
+/// <summary>Represents the result of a rule. The analyzer converts it to a diagnostic, and the tool converts it to a finding.</summary>
+/// <param name="Rule">The descriptor of the rule, which has the default severity.</param>
+/// <param name="Fix">The recommended fix, in one or two sentences.</param>
+/// <param name="Severity">The severity of this finding, which can differ from the default.</param>
+/// <param name="Location">The location to report.</param>
+/// <param name="AdditionalLocations">Related locations.</param>
+/// <param name="Arguments">The arguments of the message format.</param>
+/// <param name="Properties">The known values of dependencyKind, host, category, clientName and configKey.</param>
 internal sealed record RuleFinding(
     DiagnosticDescriptor Rule,
     string Fix,
@@ -20,28 +20,30 @@ internal sealed record RuleFinding(
     ImmutableDictionary<string, string?> Properties
 )
 {
-    /// <summary>True where the code alone shows nothing wrong: only the tool reports it, once it knows the deployment.</summary>
+    /// <summary>True if the code alone shows no problem. Only the tool reports the finding, once it knows the deployment.</summary>
     public bool IsOpen { get; init; }
 
-    /// <summary>The connection whose text a deployment may set; null where there is none.</summary>
+    /// <summary>The connection whose connection string a deployment may override, or null if there is none.</summary>
     public (ConnectionUse Use, AddressFact Address)? Connection { get; init; }
 
-    /// <summary>See <see cref="WithSeveralInstances"/>; null where their number does not matter.</summary>
+    /// <summary>The values that <see cref="WithSeveralInstances"/> sets, or null if the number of replicas does not matter.</summary>
     public (string Consequence, string? Path)? Replicated { get; init; }
 
-    /// <summary>The finding with what goes wrong already where several instances run; the tool then warns.</summary>
-    /// <param name="consequence">Ends the sentence "… runs 3 replicas:".</param>
-    /// <param name="path">Where a volume that all instances share ends that; empty where the code does not show it, null where none does.</param>
+    /// <summary>Returns a copy that records what goes wrong if several replicas run. The tool then reports a warning.</summary>
+    /// <param name="consequence">The text that completes the sentence "… runs 3 replicas:".</param>
+    /// <param name="path">
+    /// The path at which a shared volume solves the problem. Empty if the path is unknown, and null if a volume does not help.
+    /// </param>
     public RuleFinding WithSeveralInstances(string consequence, string? path = null) =>
         this with
         {
             Replicated = (consequence, path),
         };
 
-    /// <summary>The finding with one thing more that is known about it.</summary>
+    /// <summary>Returns a copy with the given diagnostic property set.</summary>
     public RuleFinding With(string property, string? value) => this with { Properties = Properties.SetItem(property, value) };
 
-    /// <summary>Returns the finding as information, which a default build does not show.</summary>
+    /// <summary>Returns a copy with Info severity, which a default build does not show.</summary>
     public RuleFinding AsInfo() => this with { Severity = DiagnosticSeverity.Info };
 
     /// <summary>
@@ -55,12 +57,12 @@ internal sealed record RuleFinding(
             }
             : this;
 
-    /// <summary>The finding with the other places that show it.</summary>
+    /// <summary>Returns a copy with the given additional locations.</summary>
     public RuleFinding AlsoAt(params Location[] places) => this with { AdditionalLocations = places.ToImmutableArray() };
 
     /// <summary>
-    /// The finding at a place of the compilation: where its own place is in another project, at the first other place that shows it. Null
-    /// when there is none: nothing can be reported into files of others.
+    /// Returns the finding with a location inside the compilation. If its location is in another project, the first additional location
+    /// in the compilation replaces it. Returns null if there is none, because an analyzer cannot report in other projects.
     /// </summary>
     public RuleFinding? In(Compilation compilation)
     {
@@ -80,8 +82,8 @@ internal sealed record RuleFinding(
     }
 
     /// <summary>
-    /// Formats the message within <see cref="MessageText.MaxLength"/> characters. Returns an empty string for an open finding about
-    /// a connection, whose arguments are known only from the deployment.
+    /// Formats the message within <see cref="MessageText.MaxLength"/> characters. Returns an empty string for a finding about a
+    /// connection that depends on the deployment, because its arguments are not known yet.
     /// </summary>
     public string FormatMessage() =>
         this is { IsOpen: true, Connection: not null }

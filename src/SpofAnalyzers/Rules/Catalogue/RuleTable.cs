@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Finds the rules that a name concerns with one look-up, so that code that no rule is about costs nothing more.</summary>
+/// <summary>Indexes rules by the names that trigger them, so that code without a matching rule costs only one lookup.</summary>
 internal sealed class RuleTable
 {
     private readonly Dictionary<string, OperationRule[]> _calls;
@@ -40,7 +40,7 @@ internal sealed class RuleTable
 
     public OperationRule[] OfAssignment(string member) => _assignments.TryGetValue(member, out var rules) ? rules : [];
 
-    /// <summary>Rules about heirs of one of the type's bases; each once.</summary>
+    /// <summary>Returns the distinct rules that match a base class or an interface of the type.</summary>
     public IEnumerable<TypeRule> OfType(INamedTypeSymbol type)
     {
         HashSet<TypeRule>? found = null;

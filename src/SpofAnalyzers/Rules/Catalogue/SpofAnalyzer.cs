@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Base of every rule: concurrency, generated code, exempt projects and the shared context are settled here.</summary>
+/// <summary>The base class of all analyzers. It enables concurrency, skips generated code and tests, and creates the shared context.</summary>
 public abstract class SpofAnalyzer : DiagnosticAnalyzer
 {
     public sealed override void Initialize(AnalysisContext context)
@@ -18,6 +18,6 @@ public abstract class SpofAnalyzer : DiagnosticAnalyzer
         });
     }
 
-    /// <summary>Registers actions when the compilation knows a type that the rule is about; nothing otherwise.</summary>
+    /// <summary>Registers the analysis actions that apply to the compilation.</summary>
     private protected abstract void Start(CompilationStartAnalysisContext context, FactContext facts);
 }

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>A constant that is used in several places is reported from one of them; asking for that one again reports again.</summary>
+/// <summary>Ensures that a constant with several uses is reported for only one. Analyzing that use again reports it again.</summary>
 internal sealed class FirstReports
 {
     private readonly ConcurrentDictionary<(string Rule, Location Constant), Location> _uses = new();

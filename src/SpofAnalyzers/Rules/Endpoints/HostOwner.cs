@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Tells a host of the code's owner from that of a third party that no table knows.</summary>
+/// <summary>Distinguishes hosts that the application's owner operates from hosts of unlisted third parties.</summary>
 internal static class HostOwner
 {
-    /// <summary>Platforms that give each application a name: who writes one into the code mostly runs it.</summary>
+    /// <summary>The domains of hosting platforms. Code that names an application on one of them usually belongs to its operator.</summary>
     private static readonly string[] Platforms =
     [
         "azurewebsites.net",
@@ -24,10 +24,9 @@ internal static class HostOwner
     ];
 
     /// <summary>
-    /// True for an application on a platform, when the program allows requests from a page below the same domain as the host, and when its databases
-    /// lie there.
+    /// Returns true if the host is on a hosting platform, or shares its domain with an allowed CORS origin or a connection string.
     /// </summary>
-    /// <param name="host">A public name in lower case.</param>
+    /// <param name="host">A public host name in lowercase.</param>
     /// <param name="context">The compilation and its configuration.</param>
     public static bool IsShown(string host, FactContext context)
     {
@@ -50,7 +49,10 @@ internal static class HostOwner
     private static bool IsBelow(string origin, string domain) =>
         UriText.Parse(origin) is { Endpoints: [var endpoint] } && HostClassifier.IsOrEndsWith(endpoint.Host, domain);
 
-    /// <summary>True also where the settings name three hosts below its domain: too little for a warning, enough not to call it a third party.</summary>
+    /// <summary>
+    /// Returns true if <see cref="IsShown"/> does, or if the settings name at least three hosts in the same domain. That is too weak for a
+    /// warning, but enough not to treat the host as a third party.
+    /// </summary>
     public static bool IsLikely(string host, FactContext context) =>
         IsShown(host, context)
         || context

@@ -4,8 +4,8 @@ using SpofAnalyzers.Facts;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF1001: a constant address of a remote host reaches an API that connects to it. Only such sinks count, never the look of a text, and
-/// only names: where a fixed IP address leads, its text does not say.
+/// SPOF1001: Reports a constant remote host name that reaches an API that connects to it. A string that only looks like an address
+/// is not reported. IP addresses are left to SPOF1002, because their text does not show where they lead.
 /// </summary>
 internal sealed class Spof1001() : FactRule(Rule)
 {
@@ -37,7 +37,7 @@ internal sealed class Spof1001() : FactRule(Rule)
             ? [finding]
             : [];
 
-    /// <summary>What the rule says about one sink; null when its address is not constant, not remote or not to be reported.</summary>
+    /// <summary>Analyzes one sink. Returns null if its address is not constant, not remote or exempt.</summary>
     private static RuleFinding? JudgeSink(EndpointSink sink, FactContext context)
     {
         if (HardCodedAddress.EndpointOfSink(sink, context) is not { } endpoint)
@@ -45,7 +45,7 @@ internal sealed class Spof1001() : FactRule(Rule)
             return null;
         }
 
-        // The public server of a protocol that no product of the owner speaks, such as a chat server, has the address that it has.
+        // A raw TCP connection to a third-party server, such as a chat server, has no alternative address.
         var verdict = HostClassifier.Classify(endpoint.Host, context.Options.Hosts, endpoint.Path);
         if (
             (sink.Server == Server.Tcp && verdict.Class == HostClass.PublicName && !HostOwner.IsShown(endpoint.Host, context))
@@ -93,7 +93,10 @@ internal sealed class Spof1001() : FactRule(Rule)
             && (isListed || EndpointParser.Parse(sink.Address.Text!, sink.Server.Text).Options.Any(SingleHost.SettlesFailover));
     }
 
-    /// <summary>Service discovery or the platform resolves the short name of a web service. A connection string has no such indirection.</summary>
+    /// <summary>
+    /// Returns true if the name identifies a fixed host. Service discovery or the platform resolves the short name of a web service, but
+    /// a connection string has no such indirection.
+    /// </summary>
     private static bool IsFixedHost(HostClass kind, EndpointSink sink) =>
         kind switch
         {
@@ -104,8 +107,8 @@ internal sealed class Spof1001() : FactRule(Rule)
         };
 
     /// <summary>
-    /// A third party has one address, which configuration cannot make safer. So has a public host that is called over HTTP, unless something shows that it
-    /// is the owner's; databases, brokers and mail servers by name mostly are.
+    /// Returns true for a third-party host, which has one address that configuration cannot make safer. A public HTTP host counts as one
+    /// unless there is evidence of ownership. Databases, brokers and mail servers usually belong to the owner.
     /// </summary>
     private static bool IsThirdParty(HostClass kind, string host, EndpointSink sink, FactContext context) =>
         kind == HostClass.Saas || (kind == HostClass.PublicName && sink.Server.IsWeb && !HostOwner.IsShown(host, context));

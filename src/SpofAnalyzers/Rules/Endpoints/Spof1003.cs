@@ -4,8 +4,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF1003: the configuration of a deployment gives a service one address, and that address means one machine: a private IP address or a name
-/// with the number of an instance.
+/// SPOF1003: Reports a deployment configuration in which the only address of a service identifies one machine: a private IP address,
+/// or a host name with an instance number.
 /// </summary>
 internal sealed class Spof1003() : SettingsRule(Rule)
 {
@@ -24,7 +24,7 @@ internal sealed class Spof1003() : SettingsRule(Rule)
     {
         foreach (var (key, value, host) in SettingsHosts.Single(path, context))
         {
-            // The destinations of a reverse proxy and the endpoints of service discovery are lists by their form: SPOF1006 and SPOF1005 judge them.
+            // Reverse proxy destinations and service discovery endpoints are lists, which SPOF1006 and SPOF1005 analyze.
             if (
                 !ProxyClusters.IsDestination(key)
                 && !DiscoveredServices.IsEndpoint(key, context)

@@ -3,8 +3,7 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF1004: the client of a cloud service is bound to a region by a constant. When the region fails, the same build cannot be started against
-/// another one.
+/// SPOF1004: Reports a cloud client whose region is a constant. If that region fails, the same build cannot run against another one.
 /// </summary>
 internal sealed class Spof1004() : OperationRule(Rule)
 {
@@ -23,7 +22,7 @@ internal sealed class Spof1004() : OperationRule(Rule)
         "Failing over to another region should not require a new build."
     );
 
-    /// <summary>Clients of services that live in a region; those with one global endpoint (IAM, Route 53, CloudFront) need their fixed region.</summary>
+    /// <summary>The clients of regional AWS services. Global services (IAM, Route 53, CloudFront) require a fixed region.</summary>
     private static readonly string[] AmazonClients =
     [
         "AmazonS3Client",
@@ -76,7 +75,7 @@ internal sealed class Spof1004() : OperationRule(Rule)
         "AmazonQLDBClient",
     ];
 
-    /// <summary>Projects that describe infrastructure name regions by their nature.</summary>
+    /// <summary>The assemblies of infrastructure-as-code projects, which are expected to name regions.</summary>
     private static readonly string[] InfrastructureCode = ["Aspire.Hosting", "Amazon.CDK.Lib", "Pulumi", "Constructs"];
 
     public override IReadOnlyList<string> Assemblies => ["AWSSDK.Core", "Microsoft.Azure.Cosmos.Client"];
@@ -109,7 +108,7 @@ internal sealed class Spof1004() : OperationRule(Rule)
             .With("dependencyKind", "cloud");
     }
 
-    /// <summary>What is bound, and the value that binds it.</summary>
+    /// <summary>Returns the type whose region the operation sets, and the region value. Returns null for other operations.</summary>
     private static (string Owner, IOperation Value)? Region(IOperation operation, FactContext context)
     {
         switch (operation)
@@ -124,7 +123,7 @@ internal sealed class Spof1004() : OperationRule(Rule)
                 return call.Arguments.Argument("applicationRegion") is { } given ? ("CosmosClient", given) : null;
             case ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Property: var property } target } assignment
                 when IsRegion(property, context):
-                // Next to the address of a service of its own, S3 on other storage included, the region is part of the signature and leads nowhere.
+                // With a custom service URL, as for S3-compatible storage, the region is only used to sign requests.
                 return SetsServiceUrl(target, assignment) ? null : (property.ContainingType.Name, assignment.Value);
             default:
                 return null;

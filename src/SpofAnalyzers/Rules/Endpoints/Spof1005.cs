@@ -3,8 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF1005: a client that can be told several servers is told one. When that one is lost the client has nowhere else to go, although the others
-/// may be up; with some (seed nodes, name servers) it only matters to who starts or reconnects.
+/// SPOF1005: Reports a client that accepts several servers but is configured with one. If that server fails, the client cannot
+/// fail over, even though the others may be up. Seed nodes and name servers only affect clients that start or reconnect.
 /// </summary>
 internal sealed class Spof1005() : OperationRule(Rule)
 {
@@ -18,7 +18,7 @@ internal sealed class Spof1005() : OperationRule(Rule)
         "A client can fail over only between the servers in its list."
     );
 
-    /// <summary>Properties and constructor parameters that take a list, as an array or as text.</summary>
+    /// <summary>The properties and constructor parameters that accept a server list, as an array or as a string.</summary>
     private static readonly (string Type, string Member, ConnectionProvider Provider)[] Apis =
     [
         ("NATS.Client.Core.NatsOpts", "Url", ConnectionProvider.Nats),
@@ -60,21 +60,30 @@ internal sealed class Spof1005() : OperationRule(Rule)
                     when property.Name == member && context.Is(property.ContainingType, type) => assignment.Value,
                 _ => null,
             };
-            if (list is not null)
+            if (list is null)
             {
-                return
-                    OneOfList.Read(list, provider, context, cancellationToken) is { } one
-                    && !(type == Ldap && IsDomain(one.Host))
-                    && !DevelopmentOnly.Covers(operation)
-                    ? Finding(one, type.Substring(type.LastIndexOf('.') + 1))
-                    : null;
+                continue;
             }
+
+            if (
+                OneOfList.Read(list, provider, context, cancellationToken) is not { } endpoint
+                || (type == Ldap && IsDomain(endpoint.Host))
+                || DevelopmentOnly.Covers(operation)
+            )
+            {
+                return null;
+            }
+
+            return Finding(endpoint, type.Substring(type.LastIndexOf('.') + 1));
         }
 
         return null;
     }
 
-    /// <summary>The name of a directory domain leads to all of its controllers: <c>contoso.com</c>, <c>corp.local</c>.</summary>
+    /// <summary>
+    /// Returns true if the host looks like a directory domain, such as <c>contoso.com</c> or <c>corp.local</c>. A domain name
+    /// resolves to all of its domain controllers.
+    /// </summary>
     internal static bool IsDomain(string host) => host.Count(c => c == '.') == 1 && HostClassifier.ParseAddress(host) is null;
 
     private RuleFinding Finding(OneOfList one, string owner) =>

@@ -3,7 +3,7 @@ using SpofAnalyzers.Connections;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF1005 in configuration files: service discovery is given one endpoint of a service.</summary>
+/// <summary>Reports SPOF1005 for a configuration file that gives service discovery only one endpoint of a service.</summary>
 internal sealed class Spof1005Settings() : SettingsRule(Spof1005.Rule)
 {
     public override IReadOnlyList<string> Assemblies => DiscoveredServices.Assemblies;
@@ -24,7 +24,7 @@ internal sealed class Spof1005Settings() : SettingsRule(Spof1005.Rule)
         }
     }
 
-    /// <summary>True when the value holds in an environment and no file gives the list another entry.</summary>
+    /// <summary>Returns true if the value is effective in some environment and no file adds another entry to the list.</summary>
     private static bool IsAlone(string key, string list, ConfigurationValue value, FactContext context) =>
         context.Configuration.Lookup(key).Any(v => v.Location.Equals(value.Location))
         && Enumerable

@@ -4,8 +4,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF1006: a cluster of YARP that has one destination stops with it; one with several goes on sending to the lost one as long as no health
-/// check takes it out, and none is on by default.
+/// SPOF1006: Reports a YARP cluster that has one destination, or several destinations and no health checks. Health checks are
+/// off by default, and without them YARP keeps sending requests to a failed destination.
 /// </summary>
 internal sealed class Spof1006() : OperationRule(Rule)
 {
@@ -24,7 +24,7 @@ internal sealed class Spof1006() : OperationRule(Rule)
         "A reverse proxy can route around a failure only if it has another destination and detects which one has failed."
     );
 
-    /// <summary>Methods that turn one destination into the machines behind its name.</summary>
+    /// <summary>The names of the APIs that expand one destination into all hosts that its name resolves to.</summary>
     private static readonly string[] Resolvers =
     [
         "AddServiceDiscoveryDestinationResolver",
@@ -63,11 +63,12 @@ internal sealed class Spof1006() : OperationRule(Rule)
         return Finding(creation.Syntax.GetLocation(), fix, name, text);
     }
 
-    /// <summary>What is wrong with a cluster, and what to do; null when nothing is, or when the platform decides.</summary>
-    /// <param name="hosts">Hosts of all destinations.</param>
-    /// <param name="isChecked">Health checks are configured.</param>
-    /// <param name="context">The compilation.</param>
-    /// <param name="cancellationToken">Stops the search for resolvers.</param>
+    /// <summary>Returns the message and the suggested fix for a cluster that cannot route around a failure.</summary>
+    /// <param name="hosts">The hosts of all destinations of the cluster.</param>
+    /// <param name="isChecked">True if the cluster has health checks.</param>
+    /// <param name="context">The analysis context of the compilation.</param>
+    /// <param name="cancellationToken">Cancels the search for destination resolvers.</param>
+    /// <returns>Null if the cluster has no problem, or if the platform or a resolver balances the load.</returns>
     public static (string Text, string Fix)? Problem(
         IReadOnlyList<string> hosts,
         bool isChecked,
@@ -100,11 +101,14 @@ internal sealed class Spof1006() : OperationRule(Rule)
             );
     }
 
-    /// <summary>Names of services are balanced by the platform, unless they carry the number of an instance.</summary>
+    /// <summary>
+    /// Returns true if the host identifies one machine. The platform load-balances a service name unless the name contains an
+    /// instance number.
+    /// </summary>
     private static bool IsMachine(string host, FactContext context) =>
         OneOfList.IsOneMachine(host, context) || InstanceName.Is(host, context.Options.Hosts);
 
-    /// <summary>Hosts of a dictionary that is written out; null when a part of it is not known.</summary>
+    /// <summary>Returns the hosts in a dictionary initializer of destinations, or null if any of them is unknown.</summary>
     private static IReadOnlyList<string>? Hosts(IOperation destinations, FactContext context, CancellationToken cancellationToken)
     {
         if (destinations.Core() is not IObjectCreationOperation { Arguments.Length: 0, Initializer.Initializers: var entries })

@@ -2,7 +2,7 @@ using SpofAnalyzers.Clients;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF1006 in configuration files: reported at the first destination of the cluster.</summary>
+/// <summary>Reports SPOF1006 for a cluster in a configuration file, at the first destination of the cluster.</summary>
 internal sealed class Spof1006Settings() : SettingsRule(Spof1006.Rule)
 {
     private static readonly string[] Checks = [":HealthCheck:Passive:Enabled", ":HealthCheck:Active:Enabled"];
@@ -32,9 +32,9 @@ internal sealed class Spof1006Settings() : SettingsRule(Spof1006.Rule)
     }
 
     /// <summary>
-    /// One host for each destination that the files together give the cluster: an overlay adds to its base. Null when one is not known, and when all
-    /// that this file gives is replaced by others.
+    /// Returns the host of each destination of the cluster, merged across the base and environment-specific files.
     /// </summary>
+    /// <returns>Null if a host is unknown, or if other files override every destination that this file defines.</returns>
     private static IReadOnlyList<string>? Hosts(ProxyCluster cluster, FactContext context)
     {
         var hosts = new List<string>();

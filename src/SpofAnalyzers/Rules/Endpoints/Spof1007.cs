@@ -4,8 +4,8 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF1007: a gRPC channel with an <c>http(s)</c> address resolves its name once per connection and sends all calls over that connection, so
-/// they all go to one instance, and there is no other to go on with when it is lost.
+/// SPOF1007: Reports a gRPC channel with an <c>http(s)</c> address. Such a channel resolves the name once per connection and
+/// sends all calls over that connection, so all calls reach one instance and cannot fail over.
 /// </summary>
 internal sealed class Spof1007() : OperationRule(Rule)
 {
@@ -39,10 +39,7 @@ internal sealed class Spof1007() : OperationRule(Rule)
             return null;
         }
 
-        var address =
-            context.Is(call.TargetMethod.ContainingType, Channel) ? OfChannel(call, context)
-            : context.Is(call.TargetMethod.ContainingType, Registrations) ? OfRegistration(call, context, cancellationToken)
-            : null;
+        var address = FindUnbalancedAddress(call, context, cancellationToken);
         if (address is null || DevelopmentOnly.Covers(call))
         {
             return null;
@@ -70,7 +67,25 @@ internal sealed class Spof1007() : OperationRule(Rule)
         return null;
     }
 
-    /// <summary>The address of a channel that is made with default options, or with options that show no balancing and no transport of its own.</summary>
+    private static IOperation? FindUnbalancedAddress(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (context.Is(call.TargetMethod.ContainingType, Channel))
+        {
+            return OfChannel(call, context);
+        }
+
+        return context.Is(call.TargetMethod.ContainingType, Registrations)
+            ? OfRegistration(call, context, cancellationToken)
+            : null;
+    }
+
+    /// <summary>
+    /// Returns the address argument of a channel, or null if its options may set load balancing or a transport.
+    /// </summary>
     private static IOperation? OfChannel(IInvocationOperation call, FactContext context)
     {
         if (call.Arguments.Argument("channelOptions") is { } options)
@@ -91,7 +106,10 @@ internal sealed class Spof1007() : OperationRule(Rule)
         return call.Arguments.Argument("address");
     }
 
-    /// <summary>The address of a registered client whose chain shows neither balancing, nor discovery, nor a transport of its own.</summary>
+    /// <summary>
+    /// Returns the address of a registered client, or null if its builder chain may set up load balancing, service discovery or
+    /// a custom transport.
+    /// </summary>
     private static IOperation? OfRegistration(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (DiscoveredServices.IsDefault(context, cancellationToken))
@@ -123,7 +141,9 @@ internal sealed class Spof1007() : OperationRule(Rule)
         return addresses is [var only] ? only.Value : null;
     }
 
-    /// <summary>True when the delegate sets a policy or a transport, or cannot be read.</summary>
+    /// <summary>
+    /// Returns true if the delegate sets a service config or a custom transport, or if its body is unavailable.
+    /// </summary>
     private static bool Sets(IInvocationOperation configure, FactContext context, CancellationToken cancellationToken) =>
         configure.Arguments.FirstOrDefault(a => a.Parameter?.Type.TypeKind == TypeKind.Delegate) is not { } argument
         || SourceBodies.BodiesInCompilation(context).OfDelegate(argument.Value, cancellationToken) is not { } body
@@ -144,7 +164,9 @@ internal sealed class Spof1007() : OperationRule(Rule)
             _ => [],
         };
 
-    /// <summary>The host of an <c>http(s)</c> address that names something of the own system or of nobody known.</summary>
+    /// <summary>
+    /// Returns the host of an <c>http(s)</c> address if it is internal or belongs to no known provider; otherwise, null.
+    /// </summary>
     private static string? Host(string text, bool isDiscovered, FactContext context)
     {
         if (

@@ -2,7 +2,10 @@ using SpofAnalyzers.Connections;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF1008: a directory, mail or file server that the program reaches by the name of one host. Off by default: for inventories.</summary>
+/// <summary>
+/// SPOF1008: Reports a directory, mail or file server that is addressed as a single host. The rule is meant for taking an
+/// inventory and is disabled by default.
+/// </summary>
 internal sealed class Spof1008() : OperationRule(Rule)
 {
     public const string Id = "SPOF1008";
@@ -41,7 +44,7 @@ internal sealed class Spof1008() : OperationRule(Rule)
         if (
             EndpointSinks.SinkOfOperation(operation, context, cancellationToken) is not { IsDevelopmentOnly: false } sink
             || Kind(sink.Server.Key) is not { } kind
-            || Host(sink, context) is not var (host, place)
+            || FindSingleHost(sink, context) is not var (host, place)
             || !FirstReports.ReportsInCompilation(context).IsFirst(Id, sink.Address.Location, sink.Location)
         )
         {
@@ -69,15 +72,18 @@ internal sealed class Spof1008() : OperationRule(Rule)
             _ => null,
         };
 
-    /// <summary>The one host that a constant or the configuration of a deployment names, with the place in a file.</summary>
-    private static (string Host, Location? Place)? Host(EndpointSink sink, FactContext context)
+    /// <summary>
+    /// Returns the single host that a constant or a configuration value specifies, or null if there is none. The location is
+    /// set only for a configuration value.
+    /// </summary>
+    private static (string Host, Location? Place)? FindSingleHost(EndpointSink sink, FactContext context)
     {
         if (HardCodedAddress.EndpointOfSink(sink, context) is { } constant)
         {
             return IsSingle(constant.Host, sink, context) ? (constant.Host, null) : null;
         }
 
-        // A service name of the platform for others, a machine's name here: no platform balances these protocols.
+        // A name that looks like a service name is treated as one machine, because no platform load-balances these protocols.
         if (sink.Address is { Source: AddressSource.ServiceDiscovery, Text: { } text })
         {
             return EndpointParser.Parse(text).Endpoints is [{ Host: var name }] && IsSingle(name, sink, context)
@@ -85,11 +91,12 @@ internal sealed class Spof1008() : OperationRule(Rule)
                 : null;
         }
 
-        foreach (
-            var value in sink.Address is { Source: AddressSource.ConfigurationKey, Key: { } key }
-                ? context.Configuration.Lookup(key)
-                : []
-        )
+        if (sink.Address is not { Source: AddressSource.ConfigurationKey, Key: { } key })
+        {
+            return null;
+        }
+
+        foreach (var value in context.Configuration.Lookup(key))
         {
             if (EndpointParser.Parse(value.Value).Endpoints is [{ Host: var host }] && IsSingle(host, sink, context))
             {

@@ -4,12 +4,14 @@ using Microsoft.CodeAnalysis.Text;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// A catalogue file: what a company or a package knows about hosts, methods and types, for all projects that it is given to. What cannot
-/// be read says nothing to the compiler; the tool lists it.
+/// Represents a catalog file, in which a company or a package describes hosts, methods and types for the projects that use it.
+/// The analyzers ignore invalid entries; the <c>spof</c> tool lists them.
 /// </summary>
 internal sealed class Catalogue
 {
-    /// <summary>Name of the file, and the end of its name where a package ships several: <c>Contoso.spof.catalogue.json</c>.</summary>
+    /// <summary>
+    /// The name of a catalog file. A package can also use it as a suffix, as in <c>Contoso.spof.catalogue.json</c>.
+    /// </summary>
     public const string FileName = CatalogueFormat.FileName;
 
     private static readonly ConditionalWeakTable<SourceText, Catalogue> Read = new();
@@ -31,25 +33,25 @@ internal sealed class Catalogue
         }
     }
 
-    /// <summary>Host suffixes of third parties with their category.</summary>
+    /// <summary>Gets the host suffixes of third parties, each paired with its category.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> ThirdPartyHosts => _thirdPartyHosts;
 
-    /// <summary>Methods that add resilience to a client.</summary>
+    /// <summary>Gets the names of the methods that add resilience to a client.</summary>
     public IReadOnlyList<string> ResilienceMethods => _resilienceMethods;
 
-    /// <summary>Types that SPOF4001 reports whatever their shape.</summary>
+    /// <summary>Gets the names of the types that SPOF4001 always reports.</summary>
     public IReadOnlyList<string> CriticalStateTypes => _critical;
 
-    /// <summary>Types that SPOF4001 never reports.</summary>
+    /// <summary>Gets the names of the types that SPOF4001 never reports.</summary>
     public IReadOnlyList<string> IgnoredStateTypes => _ignored;
 
-    /// <summary>The library models that have no error.</summary>
+    /// <summary>Gets the library models that were read without errors.</summary>
     public IReadOnlyList<Library> Libraries => _libraries;
 
     /// <summary>True if the file has models of operators or Terraform modules, which only the manifest reader uses.</summary>
     public bool HasDeploymentModels { get; }
 
-    /// <summary>What was not understood, each with its place.</summary>
+    /// <summary>Gets the errors in the file, ordered by position.</summary>
     public IReadOnlyList<JsonError> Problems => [.. _problems.OrderBy(problem => problem.At.Offset)];
 
     public static bool IsCatalogue(string path)
@@ -59,21 +61,26 @@ internal sealed class Catalogue
             || name.EndsWith("." + FileName, StringComparison.OrdinalIgnoreCase);
     }
 
-    /// <summary>The catalogue of a text; each text is read once.</summary>
+    /// <summary>Returns the catalog for a source text. Each text is parsed once and cached.</summary>
     public static Catalogue FromText(SourceText text) => Read.GetValue(text, t => new Catalogue(t.ToString()));
 
-    /// <summary>The catalogues among some files, what counts first first: those of the company, nearest to the project, before those of packages.</summary>
+    /// <summary>
+    /// Reads the catalogs among the files, highest precedence first. Company catalogs come before package catalogs, and
+    /// catalogs nearer to the project come before those in parent directories.
+    /// </summary>
     public static IReadOnlyList<Catalogue> In(IEnumerable<(string Path, SourceText Text)> files) =>
         [
             .. files
                 .Where(f => IsCatalogue(f.Path))
-                .OrderBy(f =>
-                    f.Path.Length == FileName.Length || f.Path[f.Path.Length - FileName.Length - 1] is '/' or '\\' ? 0 : 1
-                )
+                .OrderBy(f => IsCompanyCatalog(f.Path) ? 0 : 1)
                 .ThenByDescending(f => f.Path.Length)
                 .ThenBy(f => f.Path, StringComparer.Ordinal)
                 .Select(f => FromText(f.Text)),
         ];
+
+    /// <summary>Returns true if the file name of a catalog has no package prefix.</summary>
+    private static bool IsCompanyCatalog(string path) =>
+        path.Length == FileName.Length || path[path.Length - FileName.Length - 1] is '/' or '\\';
 
     private void Topics(JsonValue root)
     {

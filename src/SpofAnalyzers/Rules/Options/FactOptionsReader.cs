@@ -1,11 +1,14 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Reads the settings of facts and rules from <c>.editorconfig</c>, global configurations and catalogue files.</summary>
+/// <summary>Reads the analysis options from <c>.editorconfig</c> files, global analyzer configs and catalog files.</summary>
 internal static class FactOptionsReader
 {
-    /// <param name="reader">The settings.</param>
-    /// <param name="catalogues">What companies and packages add; of two categories for one host that of the settings counts, then the first.</param>
-    /// <param name="defaults">What holds where a key is not set; lists of names are added to it.</param>
+    /// <summary>Merges the analyzer options and the catalogs into the default options.</summary>
+    /// <param name="reader">The reader for the analyzer options.</param>
+    /// <param name="catalogues">
+    /// The company and package catalogs. If a host has several categories, the analyzer option wins, then the first catalog.
+    /// </param>
+    /// <param name="defaults">The values for keys that are not set. Configured name lists extend the default lists.</param>
     public static FactOptions Read(OptionReader reader, IReadOnlyCollection<Catalogue> catalogues, FactOptions defaults) =>
         defaults with
         {

@@ -2,7 +2,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Reads settings and build properties; a value that cannot be read is as if it were not there.</summary>
+/// <summary>Reads analyzer options and MSBuild properties. An invalid value is treated as not set.</summary>
 internal sealed class OptionReader
 {
     private const string DefaultCategory = "third party";
@@ -15,7 +15,7 @@ internal sealed class OptionReader
     public OptionReader(AnalyzerConfigOptionsProvider provider, SyntaxTree? firstTree)
     {
         _global = provider.GlobalOptions;
-        // Keys of an .editorconfig section reach the compiler per file; one file stands for the project.
+        // The compiler provides .editorconfig options per file, so the first file represents the whole project.
         _tree = firstTree is null ? null : provider.GetOptions(firstTree);
     }
 
@@ -29,11 +29,11 @@ internal sealed class OptionReader
     public bool IsTrue(string buildProperty) =>
         string.Equals(BuildProperty(buildProperty), "true", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>The items of a list, or null when the key is not set.</summary>
+    /// <summary>Returns the items of a list option, or null if the key is not set.</summary>
     public IReadOnlyList<string>? List(string key) =>
         Text(key)?.Split(Separators).Select(i => i.Trim()).Where(i => i.Length > 0).ToList();
 
-    /// <summary>Items of the form <c>host=category</c>; "third party" where the category is left out.</summary>
+    /// <summary>Returns the items of a list of <c>host=category</c> pairs. The default category is "third party".</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Pairs(string key)
     {
         var pairs = new List<KeyValuePair<string, string>>();
@@ -52,13 +52,15 @@ internal sealed class OptionReader
     }
 
     public T? Choice<T>(string key)
-        where T : struct, Enum =>
-        Text(key) is { } text
-        && Enum.TryParse<T>(text, ignoreCase: true, out var value)
-        && Enum.IsDefined(typeof(T), value)
-        && !char.IsDigit(text[0])
-            ? value
-            : null;
+        where T : struct, Enum
+    {
+        if (Text(key) is not { } text || !Enum.TryParse<T>(text, ignoreCase: true, out var value))
+        {
+            return null;
+        }
+
+        return Enum.IsDefined(typeof(T), value) && !char.IsDigit(text[0]) ? value : null;
+    }
 
     private static string? NullIfBlank(string? value) => string.IsNullOrWhiteSpace(value) ? null : value!.Trim();
 }

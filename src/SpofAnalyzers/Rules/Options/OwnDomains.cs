@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Infers which domains belong to the owner of the code.</summary>
 internal static class OwnDomains
 {
-    /// <summary>First segments that name a layer or a platform and no owner.</summary>
+    /// <summary>The first namespace segments that identify a layer or a platform rather than an organization.</summary>
     private static readonly HashSet<string> NoOwner = new(StringComparer.OrdinalIgnoreCase)
     {
         "system",
@@ -44,7 +44,7 @@ internal static class OwnDomains
         "codeberg.org",
     ];
 
-    /// <summary>The domain of the repository or project URL and the first segment of the root namespace.</summary>
+    /// <summary>Returns the domains of the repository and project URLs, and the first segment of the root namespace.</summary>
     public static IReadOnlyList<string> Infer(Compilation compilation, OptionReader options)
     {
         var domains = new List<string>();

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Concludes from references and build properties what a project is.</summary>
+/// <summary>Determines the kind of a project from its references and build properties.</summary>
 internal static class ProjectShape
 {
     private static readonly HashSet<string> TestAssemblies = new(StringComparer.OrdinalIgnoreCase)
@@ -83,8 +83,9 @@ internal static class ProjectShape
     }
 
     /// <summary>
-    /// True for a library that is a layer of a server. The compiler does not know who references it, so it goes by what the library uses: the
-    /// container, or the client of a store. What is packed for others is no layer.
+    /// Returns true if a library is probably a layer of a server application. A compilation cannot see the projects that
+    /// reference it, so this checks whether the library uses dependency injection or a data store client. A library that is
+    /// packed as a NuGet package is not a layer.
     /// </summary>
     public static bool IsLayer(Compilation compilation, OptionReader options, LibraryModels models) =>
         options.Choice<ApplicationKind>(OptionKeys.ApplicationKind) is null

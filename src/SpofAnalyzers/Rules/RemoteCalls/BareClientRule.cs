@@ -5,7 +5,10 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Base of the rules about a client that nothing protects. They differ in whom it calls.</summary>
+/// <summary>
+/// The base class of the rules that report an HTTP or gRPC client without resilience. Each derived rule covers one kind of
+/// destination.
+/// </summary>
 internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRule(descriptor)
 {
     private const int StandardTotalTimeoutSeconds = 30;
@@ -13,7 +16,10 @@ internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRu
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client;
 
-    /// <summary>What no rule judges takes part in the system all the same, where its confidence counts.</summary>
+    /// <summary>
+    /// Reports the clients that are marked for rule analysis. Other clients still appear in the system model, which takes their
+    /// confidence into account.
+    /// </summary>
     public override IEnumerable<RuleFinding> JudgeFacts(CompilationFacts facts, FactContext context) =>
         JudgeClients(facts.Clients.Where(c => c.IsJudged), context, CancellationToken.None);
 
@@ -23,7 +29,7 @@ internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRu
         CancellationToken cancellationToken
     ) => JudgeClients(HttpFacts.IntroducedBy(operation, context, cancellationToken), context, cancellationToken);
 
-    /// <summary>What the rule says about a call whose failure reaches its caller; null when it goes to someone else.</summary>
+    /// <summary>Returns the finding for a call whose failure propagates, or null if the rule does not cover its target.</summary>
     protected abstract RuleFinding? JudgeCall(
         ClientFact client,
         CallSite call,
@@ -31,26 +37,25 @@ internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRu
         CancellationToken cancellationToken
     );
 
-    /// <summary>A finding whose message takes the client, the destination, the consequence, what is not known, and the action.</summary>
+    /// <summary>
+    /// Creates a finding. The message arguments are the client name, the destination, the consequence, an optional scope
+    /// qualifier and the recommended action.
+    /// </summary>
     protected RuleFinding About(ClientFact client, CallSite call, string destination, string fix, FactContext context)
     {
         var consequence =
             call.Passes.Count > 0 ? $"The catch around {call.Method} misses {call.Failure.Name}" : "An outage fails the call";
-        var finding = Finding(
-                client.Location,
-                fix,
-                client.Name,
-                destination,
-                consequence,
-                IsOpen(client, context) ? " in this project" : "",
-                DescribeAction(client)
-            )
+        var scopeQualifier = IsOpen(client, context) ? " in this project" : "";
+        var dependencyKind = client.IsGrpc ? "grpc" : "http";
+        var readsOnly = client.Calls.All(c => !c.IsUnsafe) ? "true" : "false";
+        var hasLongTimeout = HasLongTimeout(client) ? "true" : "false";
+        var finding = Finding(client.Location, fix, client.Name, destination, consequence, scopeQualifier, DescribeAction(client))
             .AlsoAt(client.Registration is { } registration ? [registration, call.Location] : [call.Location])
-            .With("dependencyKind", client.IsGrpc ? "grpc" : "http")
+            .With("dependencyKind", dependencyKind)
             .With("clientName", client.Name)
             .With("configKey", call.AddressWith(client).Key)
-            .With("readsOnly", client.Calls.All(c => !c.IsUnsafe) ? "true" : "false")
-            .With("hasLongTimeout", HasLongTimeout(client) ? "true" : "false");
+            .With("readsOnly", readsOnly)
+            .With("hasLongTimeout", hasLongTimeout);
         return IsOpen(client, context) ? finding.AsInfo() : finding;
     }
 
@@ -63,7 +68,7 @@ internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRu
             ? "Add a RetryPolicy to the channel's ServiceConfig"
             : "Add AddStandardResilienceHandler (package Microsoft.Extensions.Http.Resilience)";
 
-    /// <summary>True where a program that is out of sight may protect the client.</summary>
+    /// <summary>Returns true if an application that references this library may add resilience to the client.</summary>
     private static bool IsOpen(ClientFact client, FactContext context) => client.TakesDefaults && context.Options.IsLayer;
 
     private IEnumerable<RuleFinding> JudgeClients(
@@ -87,7 +92,7 @@ internal abstract class BareClientRule(DiagnosticDescriptor descriptor) : FactRu
                     .Take(1)
             );
 
-    /// <summary>True for a library whose programs may give resilience to all clients of the factory.</summary>
+    /// <summary>Returns true if a project that references this library may add resilience to all factory clients.</summary>
     private static bool HaveUsersDefaults(FactContext context, CancellationToken cancellationToken) =>
         context.Sources.Users.Count > 0
         && context

@@ -2,10 +2,11 @@ using SpofAnalyzers.Clients;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Finds calls that nothing but the client could limit.</summary>
+/// <summary>Finds HTTP calls that have no timeout other than the timeout of their client.</summary>
 internal static class CallLimits
 {
-    /// <summary>A call without a token or a limit of its own; null when there is none, or when the client also streams, where no limit is right.</summary>
+    /// <summary>Returns the first call of the client that has neither a cancellation token nor its own timeout.</summary>
+    /// <returns>Null if there is no such call, or if the client also streams responses and so must not time out.</returns>
     public static CallSite? Unlimited(ClientFact client, FactContext context, CancellationToken cancellationToken)
     {
         CallSite? unlimited = null;
@@ -30,15 +31,17 @@ internal static class CallLimits
         return unlimited;
     }
 
-    /// <summary>The call of a site; null when it has no source.</summary>
-    public static IInvocationOperation? At(CallSite site, FactContext context, CancellationToken cancellationToken) =>
-        site
+    /// <summary>Returns the invocation at a call site, or null if its source is unavailable.</summary>
+    public static IInvocationOperation? At(CallSite site, FactContext context, CancellationToken cancellationToken)
+    {
+        var syntax = site
             .Location.SourceTree?.GetRoot(cancellationToken)
             .FindNode(site.Location.SourceSpan, getInnermostNodeForTie: true)
-            .FirstAncestorOrSelf<InvocationExpressionSyntax>()
-            is { } syntax
-            ? SourceBodies.BodiesInCompilation(context).At(syntax, cancellationToken) as IInvocationOperation
-            : null;
+            .FirstAncestorOrSelf<InvocationExpressionSyntax>();
+        return syntax is null
+            ? null
+            : SourceBodies.BodiesInCompilation(context).At(syntax, cancellationToken) as IInvocationOperation;
+    }
 
     private static bool Streams(IInvocationOperation call) =>
         call.TargetMethod.Name is "GetStreamAsync" or "GetByteArrayAsync" or "GetFromJsonAsAsyncEnumerable"

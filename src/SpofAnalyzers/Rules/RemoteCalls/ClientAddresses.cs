@@ -2,10 +2,10 @@ using SpofAnalyzers.Clients;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>What the address of a client means to discovery and to the platform.</summary>
+/// <summary>Classifies the address of a client by how DNS and service discovery resolve it.</summary>
 internal static class ClientAddresses
 {
-    /// <summary>True for an address that discovery leaves as it is.</summary>
+    /// <summary>Returns true if the address has a constant host that service discovery does not replace.</summary>
     public static bool IsOneHost(AddressFact address, FactContext context) =>
         Host(address) is { } host
         && HostClassifier.Classify(host, context.Options.Hosts).Class
@@ -16,7 +16,7 @@ internal static class ClientAddresses
                 or HostClass.PublicIp
                 or HostClass.Loopback;
 
-    /// <summary>True when all that the client is known to call are IP addresses and this machine, so that no DNS stands between.</summary>
+    /// <summary>Returns true if every known address of the client is an IP address or loopback, so DNS is not used.</summary>
     public static bool AreWithoutDns(ClientFact client, FactContext context)
     {
         var addresses = client.Calls.Select(c => c.Address).OfType<AddressFact>().ToList();
@@ -35,10 +35,10 @@ internal static class ClientAddresses
             );
     }
 
-    /// <summary>True for the name of a service, which discovery or the platform replaces by the address of an instance.</summary>
+    /// <summary>Returns true if the address is a service name that service discovery or the platform resolves.</summary>
     public static bool IsLogical(AddressFact address) => address.Source == AddressSource.ServiceDiscovery;
 
-    /// <summary>The host that the code states; null when it is not constant.</summary>
+    /// <summary>Returns the host of a constant URI, or null if the address is not a constant URI.</summary>
     public static string? Host(AddressFact address) =>
         address is { Source: AddressSource.Literal, Text: { } text }
         && EndpointParser.Parse(text) is { Form: AddressForm.Uri, Endpoints: [var endpoint] }

@@ -9,7 +9,9 @@ internal sealed class ProviderFinder(FactContext context, CancellationToken canc
     private readonly RemoteWork _remoteWork = new(context, cancellationToken);
     private readonly Callees _callees = Callees.Get(context);
 
-    /// <summary>Returns a call of the selected provider, if no caller catches or retries its failure. Otherwise returns null.</summary>
+    /// <summary>
+    /// Returns a call of the selected provider, if no caller catches or retries its failure. Otherwise returns null.
+    /// </summary>
     /// <param name="choice">An operation that yields a provider, or whose branches call different providers.</param>
     public IInvocationOperation? FindCallWithoutFailover(IOperation choice)
     {
@@ -56,7 +58,10 @@ internal sealed class ProviderFinder(FactContext context, CancellationToken canc
             .OfType<IMethodSymbol>()
             .Where(method => method is { IsStatic: false, MethodKind: MethodKind.Ordinary } && IsRemote(method));
 
-    /// <summary>Returns true if the method fails with a remote call. Of several implementations, at least two must.</summary>
+    /// <summary>
+    /// Returns true if a failed remote call propagates out of the method. If the method has several implementations, this must
+    /// be true for at least two of them.
+    /// </summary>
     private bool IsRemote(IMethodSymbol method)
     {
         var bodies = GetImplementations(method)

@@ -2,26 +2,34 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Finds a call that leaves the process and whose failure leaves some code, also through the methods of ours that this calls.</summary>
+/// <summary>
+/// Finds remote calls whose failures propagate out of a block of code, including calls in the source methods that it invokes.
+/// </summary>
 internal sealed class RemoteWork(FactContext context, CancellationToken cancellationToken)
 {
-    /// <summary>What a call connects or sends to, as a person would say it; null for all others.</summary>
+    /// <summary>Returns a display name for the server that a call contacts, or null if it is not a known remote call.</summary>
     public static string? Needed(IInvocationOperation call, FactContext context) =>
         HttpMethods.IsCall(call, context) ? "the remote service" : Needed(call.TargetMethod, context);
 
-    public static string? Needed(IMethodSymbol method, FactContext context) =>
-        method.ContainingType.Name != "SqliteConnection"
-        && context
-            .Options.Models.ConnectCalls[method.Name]
-            .FirstOrDefault(o => context.IsOrInherits(method.ContainingType, o.Type))
-            ?.Server
-            is { } server
-            ? server == Server.Database
-                ? "the database"
-                : server.Product
-            : null;
+    public static string? Needed(IMethodSymbol method, FactContext context)
+    {
+        if (method.ContainingType.Name == "SqliteConnection")
+        {
+            return null;
+        }
 
-    /// <summary>The first such call in the code; null where none is seen.</summary>
+        var connectCall = context
+            .Options.Models.ConnectCalls[method.Name]
+            .FirstOrDefault(o => context.IsOrInherits(method.ContainingType, o.Type));
+        if (connectCall?.Server is not { } server)
+        {
+            return null;
+        }
+
+        return server == Server.Database ? "the database" : server.Product;
+    }
+
+    /// <summary>Returns the first remote call whose failure propagates out of the code, or null if none is found.</summary>
     public IInvocationOperation? FailingIn(IOperation code) =>
         Callees
             .Get(context)
@@ -37,7 +45,7 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
     private static IEnumerable<IInvocationOperation> GetCalls(IOperation body) =>
         body.InThisFunction().OfType<IInvocationOperation>();
 
-    /// <summary>Returns true if an exception of the call leaves its function, outside of development.</summary>
+    /// <summary>Returns true if the call runs outside development and its exceptions propagate out of its function.</summary>
     private bool Fails(IInvocationOperation call) =>
         !DevelopmentOnly.Covers(call)
         && !MayBeHandledAtAwait(call)
@@ -45,7 +53,9 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
         && CallProtection.ProtectionOfCall(call, context, cancellationToken)
             is { Outcome: CallOutcome.Propagates or CallOutcome.Rethrows, IsPiped: false };
 
-    /// <summary>Returns true for a task that is awaited with <c>SuppressThrowing</c>, or through a local inside a try statement.</summary>
+    /// <summary>
+    /// Returns true for a task that is awaited with <c>SuppressThrowing</c>, or through a local inside a try statement.
+    /// </summary>
     private static bool MayBeHandledAtAwait(IInvocationOperation call) =>
         call.User() switch
         {
@@ -57,21 +67,33 @@ internal sealed class RemoteWork(FactContext context, CancellationToken cancella
             _ => false,
         };
 
-    /// <summary>True for what the table of libraries knows to need its server. Clients that fetch work wait for theirs.</summary>
-    private bool AsksServer(IInvocationOperation call) =>
-        call.TargetMethod
-            is {
+    /// <summary>
+    /// Returns true if the library models list the method as one that requires its server. Methods that poll for work are
+    /// excluded, because they wait until the server is available.
+    /// </summary>
+    private bool AsksServer(IInvocationOperation call)
+    {
+        if (
+            call.TargetMethod
+            is not {
                 DeclaringSyntaxReferences.IsEmpty: true,
                 Name: var name,
                 ContainingType: var owner,
                 ContainingAssembly.Name: var assembly
             }
-        && (
-            owner.Name is "DbContext" or "DbSet" or "EntityFrameworkQueryableExtensions"
-                ? context.Options.Models.CallsOfContext(owner.Name).Include(owner.Name, name)
-                : call.Receiver()?.Type?.Name is { } receiver
-                    && context.Options.Models.Libraries.Any(l =>
-                        l.Calls is { } calls && calls.Include(receiver, name) && !calls.Fetches.Contains(name) && l.Owns(assembly)
-                    )
-        );
+        )
+        {
+            return false;
+        }
+
+        if (owner.Name is "DbContext" or "DbSet" or "EntityFrameworkQueryableExtensions")
+        {
+            return context.Options.Models.CallsOfContext(owner.Name).Include(owner.Name, name);
+        }
+
+        return call.Receiver()?.Type?.Name is { } receiver
+            && context.Options.Models.Libraries.Any(l =>
+                l.Calls is { } calls && calls.Include(receiver, name) && !calls.Fetches.Contains(name) && l.Owns(assembly)
+            );
+    }
 }

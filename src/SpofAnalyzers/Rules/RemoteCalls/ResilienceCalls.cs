@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>The methods that put resilience around a client of the factory.</summary>
+/// <summary>Identifies the methods that add resilience to an <c>IHttpClientFactory</c> client.</summary>
 internal static class ResilienceCalls
 {
     public const string StandardHandler = "AddStandardResilienceHandler";
@@ -21,7 +21,7 @@ internal static class ResilienceCalls
         context.Is(call.TargetMethod.ContainingType, ResilienceExtensions)
         || context.Is(call.TargetMethod.ContainingType, PollyExtensions);
 
-    /// <summary>Central set-ups stand in libraries of their own, so rules about chains judge those too.</summary>
+    /// <summary>Returns true for servers and libraries. Shared client configuration often lives in a separate library.</summary>
     public static bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Library;
 }

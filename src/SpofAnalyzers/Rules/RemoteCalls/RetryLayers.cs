@@ -2,7 +2,9 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Tells handlers that send again what failed in the usual ways from those that react to something else, such as an expired token.</summary>
+/// <summary>
+/// Distinguishes handlers that retry transient failures from handlers that react to other conditions, such as an expired token.
+/// </summary>
 internal static class RetryLayers
 {
     public static bool RepeatsFailures(HandlerStep step, FactContext context, CancellationToken cancellationToken) =>
@@ -22,7 +24,7 @@ internal static class RetryLayers
             _ => false,
         };
 
-    /// <summary>True when the options leave out requests by their method.</summary>
+    /// <summary>Returns true if the handler options exclude requests from retries based on their HTTP method.</summary>
     public static bool ChoosesMethods(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         Options(call, context, cancellationToken)
             .Any(o =>
@@ -34,11 +36,11 @@ internal static class RetryLayers
                     )
             );
 
-    /// <summary>True when the options say themselves what is a failure.</summary>
+    /// <summary>Returns true if the handler options assign their own <c>ShouldHandle</c> predicate.</summary>
     private static bool ChoosesFailures(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         Options(call, context, cancellationToken).Any(o => o.AssignmentsTo("ShouldHandle").Any());
 
-    /// <summary>Bodies of the delegates that the call, and what is chained to it, are given.</summary>
+    /// <summary>Returns the bodies of the delegates that are passed to the call and to the calls chained after it.</summary>
     private static IEnumerable<IOperation> Options(
         IInvocationOperation call,
         FactContext context,

@@ -3,11 +3,11 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>What a policy or pipeline is made for, as far as its own place shows it.</summary>
-/// <param name="IsKnown">True when it is executed or given to a client where that is seen.</param>
-/// <param name="IsBackground">True when it runs where no request waits: in a hosted service, a consumer or while the host starts.</param>
-/// <param name="IsBounded">True when a breaker or a timeout stands around the same calls, or may.</param>
-/// <param name="Client">Name of the client that gets it.</param>
+/// <summary>Describes how a Polly policy or pipeline is used, as far as the code near its definition shows.</summary>
+/// <param name="IsKnown">True if the code that executes the policy, or the client that receives it, was found.</param>
+/// <param name="IsBackground">True if it runs outside of requests: in a hosted service, in a consumer or during startup.</param>
+/// <param name="IsBounded">True if a circuit breaker or a timeout may wrap the same calls.</param>
+/// <param name="Client">The name of the client that receives the policy, or null if there is none.</param>
 internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded, string? Client)
 {
     private static readonly string[] BackgroundInterfaces =
@@ -27,12 +27,14 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
             cancellationToken
         );
 
-    /// <summary>True where no request waits for the operation.</summary>
+    /// <summary>Returns true if the operation runs outside of request handling.</summary>
     public static bool IsInBackground(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         IsBackgroundType(operation.EnclosingSymbol()?.ContainingType)
         || CodePhase.GetPhase(operation, context, cancellationToken) != UsePhase.Request;
 
-    /// <summary>Returns the first read of the local that stores the policy, or the only call of the method that returns it.</summary>
+    /// <summary>
+    /// Returns the first read of the local that stores the policy, or the only call of the method that returns it.
+    /// </summary>
     private static IEnumerable<IOperation> GetNextUse(IOperation policy, FactContext context, CancellationToken cancellationToken)
     {
         var outermost = Outermost(policy);
@@ -82,14 +84,17 @@ internal sealed record RetryUse(bool IsKnown, bool IsBackground, bool IsBounded,
         return new(true, isBackground, client?.Resilience.HasCircuitBreaker == true, client?.Name);
     }
 
-    /// <summary>Kept for others: who executes it is not known, unless its type only works in the background.</summary>
+    /// <summary>
+    /// Creates the usage of a policy whose caller is unknown. It counts as background work only if it is defined in a background
+    /// worker type.
+    /// </summary>
     private static RetryUse Defined(IOperation policy) =>
         new(false, IsBackgroundType(policy.EnclosingSymbol()?.ContainingType), false, null);
 
     private static bool IsBackgroundType(INamedTypeSymbol? type) =>
         CodePhase.IsHosted(type) || type?.AllInterfaces.Any(i => Array.IndexOf(BackgroundInterfaces, i.Name) >= 0) == true;
 
-    /// <summary>The wrap around it, where it stands in one.</summary>
+    /// <summary>Returns the outermost Polly call that wraps, converts or names the policy, or else the policy itself.</summary>
     private static IOperation Outermost(IOperation policy)
     {
         var at = policy;

@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Vendors, by the first part of their namespace, whose clients are called inside of a policy or pipeline somewhere in the compilation.</summary>
+/// <summary>
+/// Records the vendor SDKs that the compilation calls inside a Polly policy or pipeline. A vendor is identified by its root
+/// namespace.
+/// </summary>
 internal sealed class SdkPipelines
 {
     private static readonly string[] Executions =

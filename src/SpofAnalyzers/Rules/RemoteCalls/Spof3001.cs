@@ -3,8 +3,8 @@ using SpofAnalyzers.Clients;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3001: a client talks to a third party, and neither its registration, the defaults of the compilation nor its calls do anything
-/// when that third party is away. The client is judged, not the call: all registrations and calls of one name belong together.
+/// SPOF3001: Reports a third-party API client that has no protection against an outage in its registration, in the client
+/// defaults or at its call sites. All registrations and calls with the same client name are analyzed together.
 /// </summary>
 internal sealed class Spof3001() : BareClientRule(Rule)
 {

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Names of third parties as they stand in configuration keys, client names and type names.</summary>
+/// <summary>Recognizes the names of third-party providers in configuration keys, client names and type names.</summary>
 internal static class Spof3001Brands
 {
     private static readonly (string Name, string Category)[] Brands =
@@ -40,7 +40,7 @@ internal static class Spof3001Brands
         ("AvaTax", "compliance"),
     ];
 
-    /// <summary>The first brand that stands in the name as words of its own; null when there is none.</summary>
+    /// <summary>Returns the first known brand that occurs in the name as whole words, or null if there is none.</summary>
     public static (string Name, string Category)? In(string name)
     {
         foreach (var brand in Brands)

@@ -2,13 +2,13 @@ using SpofAnalyzers.Clients;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>The third party that a call of a client reaches.</summary>
-/// <param name="Host">Null when only its name tells.</param>
-/// <param name="Category">payments, identity, …; null for a public host of which nothing is known.</param>
-/// <param name="Description">As a person would say it.</param>
+/// <summary>Represents the third party that a client call is sent to.</summary>
+/// <param name="Host">The host, or null if the third party was inferred from a client name or a configuration key.</param>
+/// <param name="Category">The category, such as <c>payments</c> or <c>identity</c>, or null for an unknown public host.</param>
+/// <param name="Description">The text that identifies the third party in messages.</param>
 internal sealed record Spof3001Destination(string? Host, string? Category, string Description)
 {
-    /// <summary>Null when the destination is not remote, is own, is telemetry, or cannot be told.</summary>
+    /// <summary>Returns the third party of a call, or null if the target is local, internal, telemetry or unknown.</summary>
     public static Spof3001Destination? DestinationOfCall(ClientFact client, CallSite call, FactContext context)
     {
         var address = call.AddressWith(client);
@@ -20,7 +20,7 @@ internal sealed record Spof3001Destination(string? Host, string? Category, strin
                 return OfText(address.Text, context);
         }
 
-        // What the settings say counts before the default that the code carries.
+        // Configuration values take precedence over the default value in code.
         var stated = address is { Source: AddressSource.ConfigurationKey, Key: { } setting }
             ? context.Configuration.Lookup(setting)
             : [];

@@ -5,8 +5,8 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3002: retries and timeouts carry a client over short disturbances. When a payments or identity provider stays away, only a fallback keeps
-/// the service going, and none is seen.
+/// SPOF3002: Reports a payment or identity client that has retries or timeouts but no fallback. Retries only cover short
+/// failures; a longer outage requires a fallback.
 /// </summary>
 internal sealed class Spof3002() : OperationRule(Rule)
 {
@@ -50,7 +50,8 @@ internal sealed class Spof3002() : OperationRule(Rule)
                     && !HasSecondProvider(client, call, context, cancellationToken)
                 )
                 {
-                    // A handler of the client is inside the default handlers, so its fallback would hide failures from their retries.
+                    // A handler of the client is inside the default handlers, so its fallback would hide failures from their
+                    // retries.
                     return About(client, call, destination, client.Location, Fix, "")
                         .With("canAddFallback", client.Defaults.Resilience.IsPresentOrUnknown ? "false" : "true");
                 }
@@ -75,7 +76,9 @@ internal sealed class Spof3002() : OperationRule(Rule)
         return null;
     }
 
-    /// <summary>True when another client is asked where this call has failed, or another class is registered for the client's interface.</summary>
+    /// <summary>
+    /// Returns true if another client is called after this call fails, or another class is registered for the client's interface.
+    /// </summary>
     private static bool HasSecondProvider(
         ClientFact client,
         CallSite call,
@@ -121,7 +124,10 @@ internal sealed class Spof3002() : OperationRule(Rule)
             .With("host", destination.Host)
             .With("category", destination.Category);
 
-    /// <summary>What the pipeline of the client throws when the server is silent or stays away, with the try statement that lets it through.</summary>
+    /// <summary>
+    /// Returns the timeout and circuit breaker failures of the client's pipeline that are not caught, each with the try statement
+    /// that misses it.
+    /// </summary>
     private static List<(Failure Failure, TryUse Attempt)> Uncaught(
         ClientFact client,
         CallSite site,
@@ -135,11 +141,9 @@ internal sealed class Spof3002() : OperationRule(Rule)
         }
 
         var surroundings = new CallSurroundings(context, cancellationToken);
-        Failure?[] thrown =
-        [
-            client.Resilience.HasTimeout == true ? Failure.TimedOut : null,
-            client.Resilience.HasCircuitBreaker == true ? Failure.OpenBreaker : null,
-        ];
+        var timeoutFailure = client.Resilience.HasTimeout == true ? Failure.TimedOut : null;
+        var circuitBreakerFailure = client.Resilience.HasCircuitBreaker == true ? Failure.OpenBreaker : null;
+        Failure?[] thrown = [timeoutFailure, circuitBreakerFailure];
         return
         [
             .. from failure in thrown.OfType<Failure>()

@@ -4,8 +4,8 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3003: something that reads like resilience is declared and does nothing, so the first failure of the other side is a failure here,
-/// while whoever reads the code believes it is not.
+/// SPOF3003: Reports a resilience configuration that has no effect. The code appears to be protected, but the first failure of
+/// the dependency reaches the caller.
 /// </summary>
 internal sealed class Spof3003() : OperationRule(Rule)
 {
@@ -20,7 +20,7 @@ internal sealed class Spof3003() : OperationRule(Rule)
         "An empty pipeline, a NoOp policy, a policy that is never executed and a policy that does not await its task all pass the first failure to the caller."
     );
 
-    /// <summary>Calls that run a function and wait for nothing: what is thrown after its first await passes them by.</summary>
+    /// <summary>The Polly methods that do not await their delegate and so miss exceptions thrown after its first await.</summary>
     private static readonly string[] Synchronous = ["Execute", "ExecuteAndCapture"];
 
     public override IReadOnlyList<string> Assemblies =>
@@ -92,16 +92,21 @@ internal sealed class Spof3003() : OperationRule(Rule)
             ? "it does not await the task that its delegate returns"
             : null;
 
-    /// <summary>Of a selector every answer must be a NoOp: one for some requests is a choice.</summary>
+    /// <summary>
+    /// Returns the reason text if the policy is a NoOp; otherwise, null. A selector qualifies only if every policy that it
+    /// returns is a NoOp, because a NoOp for some requests is intentional.
+    /// </summary>
     private static string? NoPolicy(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var policy = call
             .Arguments.FirstOrDefault(a => a.Parameter is { Ordinal: > 0, Name: "policy" or "policySelector" })
             ?.Value;
-        return
-            policy is not null
-            && IsSettled(policy, context, cancellationToken)
-            && PolicyReader.ReadReturned(policy, context, cancellationToken) is { IsPresentOrUnknown: false }
+        if (policy is null || !IsSettled(policy, context, cancellationToken))
+        {
+            return null;
+        }
+
+        return PolicyReader.ReadReturned(policy, context, cancellationToken) is { IsPresentOrUnknown: false }
             ? "its policy is a NoOp"
             : null;
     }
@@ -118,12 +123,17 @@ internal sealed class Spof3003() : OperationRule(Rule)
         }
 
         var names = body.Descendants().OfType<IInvocationOperation>().Select(i => i.TargetMethod.Name).ToList();
-        return names.Contains("AddRetry") || names.Contains("AddRetryWithBudget") ? "its retry count is 0"
-            : names.Exists(n => n.StartsWith("AddChaos", StringComparison.Ordinal)) ? "it only injects chaos"
+        if (names.Contains("AddRetry") || names.Contains("AddRetryWithBudget"))
+        {
+            return "its retry count is 0";
+        }
+
+        return names.Exists(n => n.StartsWith("AddChaos", StringComparison.Ordinal))
+            ? "it only injects chaos"
             : "it contains no strategy";
     }
 
-    /// <summary>False where a value may be replaced after the one that is read.</summary>
+    /// <summary>Returns true if none of the variables that contribute to the value can be reassigned.</summary>
     private static bool IsSettled(IOperation value, FactContext context, CancellationToken cancellationToken)
     {
         var sources = SourceBodies.BodiesInCompilation(context);
@@ -157,8 +167,9 @@ internal sealed class Spof3003() : OperationRule(Rule)
         };
 
     /// <summary>
-    /// A gRPC channel connects by itself unless service discovery stands in between (run with Grpc.Net.ClientFactory 2.66 and 2.85). The handler
-    /// still repeats a call that is cut, so this informs only.
+    /// Reports a retry handler that does not see refused gRPC connections. A channel connects outside the handler chain unless it
+    /// uses service discovery (verified with Grpc.Net.ClientFactory 2.66 and 2.85). The handler still retries interrupted calls,
+    /// so the finding is informational.
     /// </summary>
     private RuleFinding? NotAsked(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {

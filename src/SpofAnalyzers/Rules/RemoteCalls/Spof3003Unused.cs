@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Finds policies and pipelines that a private field keeps and nothing reads.</summary>
+/// <summary>Finds Polly policies and pipelines that are stored in a private field and never read.</summary>
 internal static class Spof3003Unused
 {
-    /// <summary>Methods whose result is a policy or a pipeline.</summary>
+    /// <summary>Gets the names of the Polly methods that return a policy or a pipeline.</summary>
     public static IReadOnlyList<string> Makers { get; } =
     [
         "Build",
@@ -29,7 +29,7 @@ internal static class Spof3003Unused
         "WrapAsync",
     ];
 
-    /// <summary>The private field that keeps what the call makes and is mentioned nowhere else; null when there is none.</summary>
+    /// <summary>Returns the private field that stores the result of the call and is never read, or null.</summary>
     public static IFieldSymbol? Holder(IInvocationOperation call, CancellationToken cancellationToken)
     {
         if (!call.TargetMethod.ContainingType.IsInNamespace("Polly") || !IsExecutable(call.Type))

@@ -4,8 +4,8 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3004: two handlers of one client both send failed requests again, so the inner one repeats every attempt of the outer one. An outage is
-/// met with the product of the two, at the moment when the other side can bear it least.
+/// SPOF3004: Reports a client with two handlers that retry. The inner handler retries every attempt of the outer one, so the
+/// number of requests multiplies while the dependency is already failing.
 /// </summary>
 internal sealed class Spof3004() : OperationRule(Rule)
 {
@@ -69,12 +69,17 @@ internal sealed class Spof3004() : OperationRule(Rule)
         }
 
         var defaults = clients.Defaults(cancellationToken).Handlers;
-        return
-            defaults.FirstOrDefault(h => h.Call.Syntax == call.Syntax) is { } own
-            && RetryLayers.RepeatsFailures(own, context, cancellationToken)
-            && Before(defaults, own).LastOrDefault(h => RetryLayers.RepeatsFailures(h, context, cancellationToken)) is { } first
-            ? Stacked("(all)", own, first, false)
-            : null;
+        if (
+            defaults.FirstOrDefault(h => h.Call.Syntax == call.Syntax) is not { } innerDefault
+            || !RetryLayers.RepeatsFailures(innerDefault, context, cancellationToken)
+        )
+        {
+            return null;
+        }
+
+        var outerDefault = Before(defaults, innerDefault)
+            .LastOrDefault(h => RetryLayers.RepeatsFailures(h, context, cancellationToken));
+        return outerDefault is null ? null : Stacked("(all)", innerDefault, outerDefault, false);
     }
 
     private RuleFinding Stacked(string client, HandlerStep inner, HandlerStep outer, bool isDefault)
@@ -94,7 +99,7 @@ internal sealed class Spof3004() : OperationRule(Rule)
             .With("clientName", client);
     }
 
-    /// <summary>Handlers that are sure to be outside of one.</summary>
+    /// <summary>Returns the handlers that are certain to wrap the specified handler.</summary>
     public static IEnumerable<HandlerStep> Before(IReadOnlyList<HandlerStep> handlers, HandlerStep inner) =>
         handlers.TakeWhile(h => h != inner).Where(h => h.IsAround(inner));
 }

@@ -4,8 +4,8 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3005: handlers run in the order in which they are added. Discovery that comes before the retries picks an instance once, outside of them,
-/// so every retry goes to the instance that has just failed, while its neighbours stand idle.
+/// SPOF3005: Reports service discovery that is added before a retry handler. Handlers run in the order in which they are added,
+/// so the instance is selected once and every retry goes to the instance that has just failed.
 /// </summary>
 internal sealed class Spof3005() : OperationRule(Rule)
 {
@@ -47,7 +47,7 @@ internal sealed class Spof3005() : OperationRule(Rule)
                 return Pinned(handler, own, "", client);
             }
 
-            // Where the defaults retry too, stacking is the defect: without the inner handler the outer one moves on.
+            // If the defaults also retry, the defect is stacking (SPOF3004): the outer handler can still select another instance.
             if (
                 client.Defaults.Handlers.FirstOrDefault(h => h.IsDiscovery && !Branches.IsConditional(h.Entry.Syntax))
                     is { } common

@@ -4,8 +4,8 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3006: a client that lives as long as the process keeps its connections, and with them the address that it resolved first. When the
-/// name is pointed at a standby, the client does not notice until the old connection breaks.
+/// SPOF3006: Reports a long-lived <c>HttpClient</c> that keeps its connections, and so the address that it resolved first. After
+/// a DNS failover, the client uses the old address until the connection breaks.
 /// </summary>
 internal sealed class Spof3006() : OperationRule(Rule)
 {
@@ -24,7 +24,10 @@ internal sealed class Spof3006() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Calls => ["AddSingleton", "TryAddSingleton"];
 
-    /// <summary>Of the registrations those without arguments (<c>AddSingleton&lt;HttpClient&gt;()</c>): the container makes the client.</summary>
+    /// <summary>
+    /// Accepts every object creation, but only invocations like <c>AddSingleton&lt;HttpClient&gt;()</c>, for which the container
+    /// creates the client.
+    /// </summary>
     public override bool MayConcern(SyntaxNode node, FactContext context, CancellationToken cancellationToken) =>
         node is not InvocationExpressionSyntax call
         || (
@@ -40,24 +43,69 @@ internal sealed class Spof3006() : OperationRule(Rule)
         );
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation is IInvocationOperation { TargetMethod.TypeArguments: [var registered] } registration
-            ? MayConcern(operation.Syntax, context, cancellationToken)
-            && IsSingletonRegistration(registration)
-            && context.Is(registered, HttpMethods.HttpClient)
-            && !DevelopmentOnly.Covers(operation)
-                ? Finding(registration.NameLocation(), Fix, "HttpClient")
-                : null
-            : operation is IObjectCreationOperation creation
-            && context.Is(creation.Type, HttpMethods.HttpClient)
-            && KeepsConnections(creation.Arguments.Argument("handler"), context)
-            && (Holder(creation, context, cancellationToken) ?? HolderOfResult(creation, context, cancellationToken))
-                is { } holder
-            && !DevelopmentOnly.Covers(operation)
-            && !HttpFacts.IntroducedBy(operation, context, cancellationToken).Any(c => ClientAddresses.AreWithoutDns(c, context))
-                ? Finding(creation.Syntax.GetLocation(), Fix, holder)
-                : null;
+        operation switch
+        {
+            IInvocationOperation { TargetMethod.TypeArguments: [var registeredType] } registration => AnalyzeRegistration(
+                registration,
+                registeredType,
+                context,
+                cancellationToken
+            ),
+            IObjectCreationOperation creation => AnalyzeClientCreation(creation, context, cancellationToken),
+            _ => null,
+        };
 
-    /// <summary>What keeps the client for as long as the process lives: a static member, a member of a singleton, or the container itself.</summary>
+    private RuleFinding? AnalyzeRegistration(
+        IInvocationOperation registration,
+        ITypeSymbol registeredType,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            !MayConcern(registration.Syntax, context, cancellationToken)
+            || !IsSingletonRegistration(registration)
+            || !context.Is(registeredType, HttpMethods.HttpClient)
+            || DevelopmentOnly.Covers(registration)
+        )
+        {
+            return null;
+        }
+
+        return Finding(registration.NameLocation(), Fix, "HttpClient");
+    }
+
+    private RuleFinding? AnalyzeClientCreation(
+        IObjectCreationOperation creation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            !context.Is(creation.Type, HttpMethods.HttpClient)
+            || !KeepsConnections(creation.Arguments.Argument("handler"), context)
+        )
+        {
+            return null;
+        }
+
+        var ownerName = Holder(creation, context, cancellationToken) ?? HolderOfResult(creation, context, cancellationToken);
+        if (
+            ownerName is null
+            || DevelopmentOnly.Covers(creation)
+            || HttpFacts.IntroducedBy(creation, context, cancellationToken).Any(c => ClientAddresses.AreWithoutDns(c, context))
+        )
+        {
+            return null;
+        }
+
+        return Finding(creation.Syntax.GetLocation(), Fix, ownerName);
+    }
+
+    /// <summary>
+    /// Returns the name of the static or singleton member that stores the client, "HttpClient" if the client is registered as a
+    /// singleton, or null if the client is not long-lived.
+    /// </summary>
     private static string? Holder(IOperation creation, FactContext context, CancellationToken cancellationToken)
     {
         switch (creation.User())
@@ -84,7 +132,9 @@ internal sealed class Spof3006() : OperationRule(Rule)
         }
     }
 
-    /// <summary>What keeps the result of the method that makes the client and hands it back, where it is called in one place.</summary>
+    /// <summary>
+    /// Follows a client that a factory method returns to the only caller, and returns the name of its owner there.
+    /// </summary>
     private static string? HolderOfResult(
         IObjectCreationOperation creation,
         FactContext context,
@@ -118,7 +168,7 @@ internal sealed class Spof3006() : OperationRule(Rule)
     private static bool IsSingletonRegistration(IInvocationOperation call) =>
         ServiceRegistrations.IsSingleton(call) && call.TargetMethod.ContainingType.IsInNamespace("Microsoft");
 
-    /// <summary>True when the handler is one whose connections live for ever; a handler that cannot be seen may do anything.</summary>
+    /// <summary>Returns true if the handler has no connection lifetime limit. Returns false for an unknown handler.</summary>
     private static bool KeepsConnections(IOperation? handler, FactContext context) =>
         handler?.Core() switch
         {

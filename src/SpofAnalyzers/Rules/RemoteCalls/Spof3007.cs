@@ -3,8 +3,8 @@ using SpofAnalyzers.Clients;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3007: a call without a time limit turns a dependency that hangs into callers that hang. Most outages are of that kind: the connection
-/// stands, the answer does not come.
+/// SPOF3007: Reports a remote call that has no timeout. If the dependency hangs, its callers hang too. In most outages the
+/// connection stays open and no response arrives.
 /// </summary>
 internal sealed class Spof3007() : OperationRule(Rule)
 {
@@ -27,26 +27,49 @@ internal sealed class Spof3007() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Creations => ["TcpClient"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation switch
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (DisablesCommandTimeout(operation, context))
         {
-            _ when DisablesCommandTimeout(operation, context) => Finding(
+            return Finding(
                 operation.NameLocation(),
                 "Set a command timeout that suits the caller. Zero means no limit.",
                 "This database command",
                 ""
-            ),
+            );
+        }
+
+        return operation switch
+        {
             ISimpleAssignmentOperation assignment => OfTimeout(assignment, context, cancellationToken),
             IObjectCreationOperation creation when context.Is(creation.Type, "System.Net.Sockets.TcpClient") =>
-                TcpReads.WaitForever(creation)
-                && CodePhase.GetPhase(creation, context, cancellationToken) == UsePhase.Request
-                && !DevelopmentOnly.Covers(creation)
-                    ? Finding(creation.Syntax.GetLocation(), Fix, "Reading from this 'TcpClient'", "")
-                    : null,
+                AnalyzeTcpClientCreation(creation, context, cancellationToken),
             _ => null,
         };
+    }
 
-    /// <summary>Returns true for a timeout of zero on a request's command, or on all commands of a context. A migration may run for as long as it needs.</summary>
+    private RuleFinding? AnalyzeTcpClientCreation(
+        IObjectCreationOperation creation,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            !TcpReads.WaitForever(creation)
+            || CodePhase.GetPhase(creation, context, cancellationToken) != UsePhase.Request
+            || DevelopmentOnly.Covers(creation)
+        )
+        {
+            return null;
+        }
+
+        return Finding(creation.Syntax.GetLocation(), Fix, "Reading from this 'TcpClient'", "");
+    }
+
+    /// <summary>
+    /// Returns true if the operation sets a timeout of zero on a command in request code, or on all commands of a context. Other
+    /// code, such as a migration, is allowed to run without a timeout.
+    /// </summary>
     private static bool DisablesCommandTimeout(IOperation operation, FactContext context)
     {
         var seconds = operation switch
@@ -123,7 +146,7 @@ internal sealed class Spof3007() : OperationRule(Rule)
         return null;
     }
 
-    /// <summary>Infinite, or so long that no caller is still there.</summary>
+    /// <summary>Returns true if the timeout value is infinite or at least 24 hours.</summary>
     private static bool IsInfinite(IOperation value)
     {
         var core = value.Core();

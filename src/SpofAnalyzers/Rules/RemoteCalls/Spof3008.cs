@@ -4,8 +4,8 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3008: a retry cannot tell a request that did not arrive from one whose answer was lost. Where it charges a card, the second attempt may
-/// charge again, unless the provider can recognise it.
+/// SPOF3008: Reports retries of unsafe requests to a payment provider. A retry cannot distinguish a lost request from a lost
+/// response, so it may charge twice unless the request has an idempotency key.
 /// </summary>
 internal sealed class Spof3008() : OperationRule(Rule)
 {
@@ -36,16 +36,8 @@ internal sealed class Spof3008() : OperationRule(Rule)
         {
             foreach (var client in HttpFacts.OfCompilation(context, cancellationToken).HandledBy(call))
             {
-                if (
-                    FindingForHandler(
-                        client,
-                        client.Handlers.First(h => h.Call.Syntax == call.Syntax),
-                        call.NameLocation(),
-                        context,
-                        cancellationToken
-                    ) is
-                    { } finding
-                )
+                var clientHandler = client.Handlers.First(h => h.Call.Syntax == call.Syntax);
+                if (FindingForHandler(client, clientHandler, call.NameLocation(), context, cancellationToken) is { } finding)
                 {
                     return finding;
                 }
@@ -88,7 +80,7 @@ internal sealed class Spof3008() : OperationRule(Rule)
 
         foreach (var call in client.Calls)
         {
-            // What Send sends may be a query; only the methods that say so are certain.
+            // Send and SendAsync can also send safe requests, so only the methods named after an unsafe HTTP method count.
             if (
                 call is { IsUnsafe: true, Method: not ("SendAsync" or "Send") }
                 && Spof3001Destination.DestinationOfCall(client, call, context) is { Category: "payments" } destination
@@ -107,7 +99,7 @@ internal sealed class Spof3008() : OperationRule(Rule)
         return null;
     }
 
-    /// <summary>True when a file that calls, sets up or handles the client's requests mentions a key.</summary>
+    /// <summary>Returns true if a file that configures, calls or handles the client mentions idempotency.</summary>
     private static bool SpeaksOfIdempotency(ClientFact client, HandlerStep handler, CancellationToken cancellationToken) =>
         client
             .Calls.Select(c => c.Location.SourceTree)

@@ -1,10 +1,11 @@
 using SpofAnalyzers.Clients;
+using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3009: hedging asks a second time when the first answer is late. Without routes and without discovery the second attempt goes to the same
-/// host, so it doubles the load on what is slow and takes over nothing.
+/// SPOF3009: Reports hedging without routes or service discovery. The second attempt then goes to the same host, which doubles
+/// the load on a slow server and provides no failover.
 /// </summary>
 internal sealed class Spof3009() : OperationRule(Rule)
 {
@@ -60,7 +61,7 @@ internal sealed class Spof3009() : OperationRule(Rule)
         return null;
     }
 
-    /// <summary>True when the result is used to set routes or actions, or goes where that cannot be seen.</summary>
+    /// <summary>Returns true if the hedging builder is used to set routes or actions, or is passed to unknown code.</summary>
     private static bool MayRoute(IOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var uses = new FlowSearch<IOperation>([call], use =>
@@ -79,14 +80,20 @@ internal sealed class Spof3009() : OperationRule(Rule)
     }
 
     /// <summary>Returns the call that receives the builder if it only sets options.</summary>
-    private static IInvocationOperation? GetConfiguringCall(IOperation builder) =>
-        ((builder.User() as IArgumentOperation)?.Parent ?? builder.User())
-            is IInvocationOperation { TargetMethod.Name: var name } call
-        && (name.StartsWith("Configure", StringComparison.Ordinal) || name.StartsWith("SelectPipeline", StringComparison.Ordinal))
-            ? call
-            : null;
+    private static IInvocationOperation? GetConfiguringCall(IOperation builder)
+    {
+        var consumer = (builder.User() as IArgumentOperation)?.Parent ?? builder.User();
+        if (consumer is not IInvocationOperation { TargetMethod.Name: var name } call)
+        {
+            return null;
+        }
 
-    /// <summary>The platform may have several instances behind such a name.</summary>
+        var onlySetsOptions =
+            name.StartsWith("Configure", StringComparison.Ordinal) || name.StartsWith("SelectPipeline", StringComparison.Ordinal);
+        return onlySetsOptions ? call : null;
+    }
+
+    /// <summary>Returns true if the platform may resolve the address to several instances.</summary>
     private static bool IsBalanced(AddressFact address, FactContext context) =>
         ClientAddresses.IsLogical(address)
         || (
@@ -98,22 +105,26 @@ internal sealed class Spof3009() : OperationRule(Rule)
                     or HostClass.PrivateName
         );
 
-    /// <summary>True when a handler of the client sets the address of a request, or cannot be read.</summary>
-    private static bool MayRedirect(ClientFact client, CancellationToken cancellationToken, FactContext context) =>
-        client
+    /// <summary>Returns true if a handler of the client sets the request URI, or if its source is unavailable.</summary>
+    private static bool MayRedirect(ClientFact client, CancellationToken cancellationToken, FactContext context)
+    {
+        return client
             .Handlers.Where(h => h.Method is "AddHttpMessageHandler" or "ConfigurePrimaryHttpMessageHandler")
-            .Any(h =>
-                h.Call.TargetMethod.TypeArguments.FirstOrDefault() is not { } type
-                    ? h.Adds.IsPresentOrUnknown
-                    : type.DeclaringSyntaxReferences.IsEmpty
-                        || type.GetMembers()
-                            .OfType<IMethodSymbol>()
-                            .Any(m =>
-                                SourceBodies
-                                    .BodiesInCompilation(context)
-                                    .BodyOfMethod(m, cancellationToken)
-                                    ?.AssignmentsTo("RequestUri")
-                                    .Any() == true
-                            )
-            );
+            .Any(MaySetRequestUri);
+
+        bool MaySetRequestUri(HandlerStep handler)
+        {
+            if (handler.Call.TargetMethod.TypeArguments.FirstOrDefault() is not { } handlerType)
+            {
+                return handler.Adds.IsPresentOrUnknown;
+            }
+
+            return handlerType.DeclaringSyntaxReferences.IsEmpty
+                || handlerType.GetMembers().OfType<IMethodSymbol>().Any(AssignsRequestUri);
+        }
+
+        bool AssignsRequestUri(IMethodSymbol method) =>
+            SourceBodies.BodiesInCompilation(context).BodyOfMethod(method, cancellationToken)?.AssignmentsTo("RequestUri").Any()
+            == true;
+    }
 }

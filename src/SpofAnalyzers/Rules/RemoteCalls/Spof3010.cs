@@ -1,15 +1,15 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3010: retries without a limit turn an outage of the other side into one of this side: every request that arrives while it lasts stays,
-/// holds its thread or memory, and asks again and again.
+/// SPOF3010: Reports unlimited retries. During an outage of the dependency, every incoming request keeps retrying and holds a
+/// thread or memory, until this service fails too.
 /// </summary>
 internal sealed class Spof3010() : OperationRule(Rule)
 {
     private const string Fix =
         "Limit the number of retries. Use exponential backoff with jitter, then fail or use a fallback. Alternatively, add a circuit breaker.";
 
-    /// <summary>Words of conditions that an answer of a broken service fulfils.</summary>
+    /// <summary>The words that identify a result predicate as one that matches server errors.</summary>
     private static readonly string[] Broken =
     [
         "IsSuccessStatusCode",
@@ -46,8 +46,8 @@ internal sealed class Spof3010() : OperationRule(Rule)
         };
 
     /// <summary>
-    /// True where only answers are asked for again, and none that says that the other side is broken: until a job is done, or while a limit is
-    /// exceeded. When the other side is away, such a policy gives up at once.
+    /// Returns true if the policy retries only on results other than server errors, for example until a job completes or while
+    /// a rate limit applies. Such a policy fails immediately when the server is unavailable.
     /// </summary>
     private static bool IsPoll(IInvocationOperation retry)
     {
@@ -84,7 +84,7 @@ internal sealed class Spof3010() : OperationRule(Rule)
         CancellationToken cancellationToken
     )
     {
-        // The standard handlers end by their total timeout whatever the count.
+        // The standard handlers are not checked, because their total timeout ends the retries regardless of the count.
         if (
             assignment.Value.ConstantNumber() != int.MaxValue
             || assignment.Target
@@ -107,7 +107,7 @@ internal sealed class Spof3010() : OperationRule(Rule)
         return OfUse(pipeline, assignment, "'MaxRetryAttempts = int.MaxValue'", true, context, cancellationToken);
     }
 
-    /// <summary>True with a circuit breaker in the pipeline, or with a timeout around the retry.</summary>
+    /// <summary>Returns true if the pipeline has a circuit breaker, or a timeout that wraps the retry.</summary>
     private static bool IsBounded(IInvocationOperation retry)
     {
         IOperation scope = retry;
@@ -143,7 +143,8 @@ internal sealed class Spof3010() : OperationRule(Rule)
             return null;
         }
 
-        return Finding(at is IInvocationOperation ? at.NameLocation() : at.Syntax.GetLocation(), Fix, subject) with
+        var location = at is IInvocationOperation ? at.NameLocation() : at.Syntax.GetLocation();
+        return Finding(location, Fix, subject) with
         {
             Severity = use.IsKnown ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
             Properties = ImmutableDictionary<string, string?>.Empty.Add("clientName", use.Client),

@@ -2,22 +2,25 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>A hand-written loop that makes a call until it succeeds, however often it fails.</summary>
-/// <param name="Waits">True when it pauses between two rounds.</param>
+/// <summary>Represents a hand-written loop that retries a call until it succeeds, without a limit.</summary>
+/// <param name="Waits">True if the loop waits between attempts.</param>
 internal sealed record Spof3010Loop(bool Waits)
 {
-    /// <summary>The loop around the call; null where it ends by itself, counts, or may be cancelled.</summary>
-    public static Spof3010Loop? Around(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        call.Ancestors().FirstOrDefault(a => a is ILoopOperation or IAnonymousFunctionOperation or ILocalFunctionOperation)
-            is ILoopOperation loop
-        && loop.IsEndless()
-        && Ends(loop)
-        && !MayStop(loop)
-        && LocalExceptionFlow.Get(context).Throw(call, Failure.Usual.Exceptions, cancellationToken).IsEndless
-            ? new(loop.Pauses())
-            : null;
+    /// <summary>Returns the retry loop around the call, or null if there is none or it is bounded or cancelable.</summary>
+    public static Spof3010Loop? Around(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        var enclosing = call.Ancestors()
+            .FirstOrDefault(a => a is ILoopOperation or IAnonymousFunctionOperation or ILocalFunctionOperation);
+        if (enclosing is not ILoopOperation loop || !loop.IsEndless() || !Ends(loop) || MayStop(loop))
+        {
+            return null;
+        }
 
-    /// <summary>True for a loop that success leaves; one that never ends is a poll.</summary>
+        var retriesForever = LocalExceptionFlow.Get(context).Throw(call, Failure.Usual.Exceptions, cancellationToken).IsEndless;
+        return retriesForever ? new(loop.Pauses()) : null;
+    }
+
+    /// <summary>Returns true if the loop exits outside of a catch clause. A loop that never exits is a polling loop.</summary>
     private static bool Ends(ILoopOperation loop) =>
         loop
             .Body.InThisFunction()
@@ -26,7 +29,7 @@ internal sealed record Spof3010Loop(bool Waits)
                 && !o.Ancestors().TakeWhile(a => a != loop).Any(a => a is ICatchClauseOperation)
             );
 
-    /// <summary>True when something counts the rounds, looks at the time, or listens to a token.</summary>
+    /// <summary>Returns true if the loop counts attempts, checks the time or observes a cancellation token.</summary>
     private static bool MayStop(ILoopOperation loop) =>
         loop
             .Body.InThisFunction()

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3011: the client of a vendor retries by itself, and the code switches that off (or, with SendGrid, never switches it on). Every short
-/// disturbance then is a failure.
+/// SPOF3011: Reports a vendor SDK client whose built-in retries are disabled or, for SendGrid, never enabled. Every transient
+/// fault then fails the call.
 /// </summary>
 internal sealed class Spof3011() : OperationRule(Rule)
 {
@@ -95,7 +95,10 @@ internal sealed class Spof3011() : OperationRule(Rule)
             : null;
     }
 
-    /// <summary>A client of one's own may retry, and options that are made elsewhere may say so.</summary>
+    /// <summary>
+    /// Returns true if a SendGrid client is certain to have no <c>ReliabilitySettings</c>. Returns false for a custom HTTP client
+    /// or proxy, and for options that are created elsewhere, because they may add retries.
+    /// </summary>
     private static bool HasNoReliability(IObjectCreationOperation creation)
     {
         if (

@@ -3,8 +3,8 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3013: the process asks something remote before it is ready and does not survive a failure of it. While that is away, no instance can be
-/// replaced, restarted or added, which is when they are needed.
+/// SPOF3013: Reports a remote call during startup whose failure stops the process. While the dependency is unavailable, no
+/// instance can be restarted, replaced or added.
 /// </summary>
 internal sealed class Spof3013() : OperationRule(Rule)
 {
@@ -24,17 +24,26 @@ internal sealed class Spof3013() : OperationRule(Rule)
 
     public override IEnumerable<string> GetModeledCalls(LibraryModels models) => models.ConnectCalls.Select(calls => calls.Key);
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation is IInvocationOperation call
-        && RemoteWork.Needed(call, context) is { } remote
-        && CodePhase.GetPhase(call, context, cancellationToken) == UsePhase.Startup
-        && IsFatal(call, context, cancellationToken)
-        && !DevelopmentOnly.Covers(call)
-            ? Finding(call.NameLocation(), Fix, call.TargetMethod.Name, remote)
-                .With("dependencyKind", remote == "the remote service" ? "http" : "connection")
-            : null;
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            operation is not IInvocationOperation call
+            || RemoteWork.Needed(call, context) is not { } dependency
+            || CodePhase.GetPhase(call, context, cancellationToken) != UsePhase.Startup
+            || !IsFatal(call, context, cancellationToken)
+            || DevelopmentOnly.Covers(call)
+        )
+        {
+            return null;
+        }
 
-    /// <summary>True when its failure leaves the method, and the methods that lead here, uncaught and untried.</summary>
+        return Finding(call.NameLocation(), Fix, call.TargetMethod.Name, dependency)
+            .With("dependencyKind", dependency == "the remote service" ? "http" : "connection");
+    }
+
+    /// <summary>
+    /// Returns true if a failure of the call is neither caught nor retried along at least one chain of callers.
+    /// </summary>
     private static bool IsFatal(IOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var callers = new FlowSearch<IOperation>([call], site =>

@@ -3,7 +3,10 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF3015: a second instance of a service helps only those callers who give up on the first one and ask again.</summary>
+/// <summary>
+/// SPOF3015: Reports a client of an internal service that has no retry, timeout or fallback. A second instance of the service
+/// helps only if callers time out and retry.
+/// </summary>
 internal sealed class Spof3015() : BareClientRule(Rule)
 {
     private const string Fix =
@@ -25,15 +28,22 @@ internal sealed class Spof3015() : BareClientRule(Rule)
         CallSite call,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        client.TimeoutsSet.Count == 0
-        && call is { Fails: true, IsLimited: false, Location.SourceTree: { } file }
-        && Spof3001Destination.DestinationOfCall(client, call, context) is null
-        && DescribeService(client, call.AddressWith(client), context) is { } service
-        && !OwnDeadlines.In([file], cancellationToken)
-        && !IsHealthCheck(call, context, cancellationToken)
-            ? About(client, call, service, client.IsGrpc ? GrpcFix : Fix, context)
-            : null;
+    )
+    {
+        if (
+            client.TimeoutsSet.Count > 0
+            || call is not { Fails: true, IsLimited: false, Location.SourceTree: { } file }
+            || Spof3001Destination.DestinationOfCall(client, call, context) is not null
+            || DescribeService(client, call.AddressWith(client), context) is not { } service
+            || OwnDeadlines.In([file], cancellationToken)
+            || IsHealthCheck(call, context, cancellationToken)
+        )
+        {
+            return null;
+        }
+
+        return About(client, call, service, client.IsGrpc ? GrpcFix : Fix, context);
+    }
 
     /// <summary>
     /// Describes the service that a client calls. Returns null for a local or allowed host, and for a server's unnamed client
@@ -41,15 +51,13 @@ internal sealed class Spof3015() : BareClientRule(Rule)
     /// </summary>
     private static string? DescribeService(ClientFact client, AddressFact address, FactContext context)
     {
-        var stated = address.Key is { } setting ? context.Configuration.Lookup(setting) : [];
-        if (
-            stated
-                .Select(s => s.Value)
-                .Append(address.Text ?? "")
-                .SelectMany(t => UriText.Parse(t)?.Endpoints ?? [])
-                .FirstOrDefault()
-            is not { Host: var host }
-        )
+        var configuredValues = address.Key is { } setting ? context.Configuration.Lookup(setting) : [];
+        var endpoint = configuredValues
+            .Select(s => s.Value)
+            .Append(address.Text ?? "")
+            .SelectMany(t => UriText.Parse(t)?.Endpoints ?? [])
+            .FirstOrDefault();
+        if (endpoint is not { Host: var host })
         {
             if (address.Key is { } key)
             {
@@ -61,9 +69,13 @@ internal sealed class Spof3015() : BareClientRule(Rule)
             return hasOneServer ? "a remote service" : null;
         }
 
+        if (HostSuffixes.Contain(context.Options.AllowedHosts, host))
+        {
+            return null;
+        }
+
         return HostClassifier.Classify(host, context.Options.Hosts).Class switch
         {
-            _ when HostSuffixes.Contain(context.Options.AllowedHosts, host) => null,
             HostClass.SingleLabel
             or HostClass.KubernetesService
             or HostClass.Consul
@@ -77,7 +89,7 @@ internal sealed class Spof3015() : BareClientRule(Rule)
         };
     }
 
-    /// <summary>A health check is there to fail.</summary>
+    /// <summary>Returns true if the call is in an <c>IHealthCheck</c>, which is expected to fail with its dependency.</summary>
     private static bool IsHealthCheck(CallSite call, FactContext context, CancellationToken cancellationToken) =>
         CallLimits
             .At(call, context, cancellationToken)

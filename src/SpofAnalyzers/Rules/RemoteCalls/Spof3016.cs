@@ -3,7 +3,10 @@ using SpofAnalyzers.State;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF3016: a lazy value keeps what its function threw. Where it lives as long as the process, an outage of seconds lasts until the next restart.</summary>
+/// <summary>
+/// SPOF3016: Reports a long-lived <c>Lazy&lt;T&gt;</c> whose factory makes a remote call. The lazy value caches the exception, so
+/// a brief outage lasts until the next restart.
+/// </summary>
 internal sealed class Spof3016() : OperationRule(Rule)
 {
     private const string Fix =
@@ -37,16 +40,22 @@ internal sealed class Spof3016() : OperationRule(Rule)
             return null;
         }
 
-        // What fails in a hosted service ends the process, and the lazy value with it.
-        return
-            !CodePhase.IsHosted(holder.ContainingType)
-            && (
-                holder.IsStatic
-                || StateIndex.StateInCompilation(context).SingletonForms(holder.ContainingType, cancellationToken).Count > 0
-            )
-            ? Finding(holder.Locations[0], Fix, holder.ContainingType.Name + "." + holder.Name, called.Name)
-                .AlsoAt(factory.Syntax.GetLocation())
-            : null;
+        // A failure in a hosted service stops the process, which also discards the lazy value.
+        if (CodePhase.IsHosted(holder.ContainingType))
+        {
+            return null;
+        }
+
+        var isLongLived =
+            holder.IsStatic
+            || StateIndex.StateInCompilation(context).SingletonForms(holder.ContainingType, cancellationToken).Count > 0;
+        if (!isLongLived)
+        {
+            return null;
+        }
+
+        return Finding(holder.Locations[0], Fix, holder.ContainingType.Name + "." + holder.Name, called.Name)
+            .AlsoAt(factory.Syntax.GetLocation());
     }
 
     /// <summary>Returns true if other code can assign a new value, for example after a failure.</summary>
@@ -65,7 +74,9 @@ internal sealed class Spof3016() : OperationRule(Rule)
             : writes.SingleValue(holder, cancellationToken) is null;
     }
 
-    /// <summary>The member that is given the value when its owner is made.</summary>
+    /// <summary>
+    /// Returns the member that receives the lazy value in an initializer, a constructor or <c>??=</c>, or null.
+    /// </summary>
     private static ISymbol? Holder(IOperation lazy) =>
         lazy.User() switch
         {
@@ -78,11 +89,18 @@ internal sealed class Spof3016() : OperationRule(Rule)
             _ => null,
         };
 
-    private static IMethodSymbol? Called(IOperation factory, FactContext context, CancellationToken cancellationToken) =>
-        SourceBodies.BodiesInCompilation(context).OfDelegate(factory, cancellationToken) is { } body
-            ? new RemoteWork(context, cancellationToken).FailingIn(body)?.TargetMethod
-        : factory.Core() is IDelegateCreationOperation { Target: IMethodReferenceOperation { Method: var method } }
-        && RemoteWork.Needed(method, context) is not null
-            ? method
-        : null;
+    private static IMethodSymbol? Called(IOperation factory, FactContext context, CancellationToken cancellationToken)
+    {
+        if (SourceBodies.BodiesInCompilation(context).OfDelegate(factory, cancellationToken) is { } body)
+        {
+            return new RemoteWork(context, cancellationToken).FailingIn(body)?.TargetMethod;
+        }
+
+        if (factory.Core() is not IDelegateCreationOperation { Target: IMethodReferenceOperation { Method: var method } })
+        {
+            return null;
+        }
+
+        return RemoteWork.Needed(method, context) is null ? null : method;
+    }
 }

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF3017: a random number selects one of several providers, and a failed call is not repeated with another one. This looks like
-/// redundancy, but the outage of any provider fails its share of the calls.
+/// SPOF3017: Reports a provider that is selected at random when a failed call is not retried with another provider. This looks
+/// like redundancy, but an outage of any provider fails its share of the calls.
 /// </summary>
 internal sealed class Spof3017() : OperationRule(Rule)
 {
@@ -45,7 +45,7 @@ internal sealed class Spof3017() : OperationRule(Rule)
     private static bool IsRandom(INamedTypeSymbol type, FactContext context) =>
         context.Is(type, "System.Random") || context.Is(type, "System.Security.Cryptography.RandomNumberGenerator");
 
-    /// <summary>Returns the operations whose result or branch the value decides.</summary>
+    /// <summary>Returns the operations whose result or selected branch depends on the value.</summary>
     private static IEnumerable<IOperation> GetDependents(IOperation value) =>
         value.Parent switch
         {

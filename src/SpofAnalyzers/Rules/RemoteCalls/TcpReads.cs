@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Reads of a TCP connection in the method that opens it.</summary>
+/// <summary>Analyzes the reads from a TCP connection in the method that opens it.</summary>
 internal static class TcpReads
 {
-    /// <summary>True when the method reads from the connection and nothing in it limits the time.</summary>
+    /// <summary>Returns true if the method reads from the connection and has no timeout or cancellation.</summary>
     public static bool WaitForever(IObjectCreationOperation connection)
     {
         if (connection.User() is not IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } })

@@ -3,7 +3,7 @@ using SpofAnalyzers.State;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF4001: a singleton or static member is the only copy of what users entrusted to the service.</summary>
+/// <summary>SPOF4001: Reports a singleton or static member that holds the only copy of user data.</summary>
 internal sealed class Spof4001() : FactRule(Rule)
 {
     public const string Fix =
@@ -25,8 +25,8 @@ internal sealed class Spof4001() : FactRule(Rule)
         facts.State.Select(s => JudgeState(s, context)).OfType<RuleFinding>();
 
     /// <summary>
-    /// Code is bound only for types with a candidate: to be handed the code of each type by the compiler, which a symbol's start and end are for, costs
-    /// an editor more than all other rules together.
+    /// Analyzes the state members of a type. Method bodies are bound only for types that have a candidate member, because symbol
+    /// start and end actions for every type cost the IDE more than all other rules together.
     /// </summary>
     public override IEnumerable<RuleFinding> JudgeType(
         INamedTypeSymbol type,
@@ -38,10 +38,11 @@ internal sealed class Spof4001() : FactRule(Rule)
             .Select(s => JudgeState(s, context))
             .OfType<RuleFinding>();
 
-    /// <summary>
-    /// A finding for state of tier A (warning) or B (info); null for members that the options name, for queues that a hosted service drains,
-    /// for saga or outbox persistence, and below the lowest tier asked for.
-    /// </summary>
+    /// <summary>Returns a warning for state of tier A, or an informational finding for state of tier B.</summary>
+    /// <returns>
+    /// Null for ignored types, queues that a hosted service drains, saga or outbox persistence, and state below the configured
+    /// minimum tier.
+    /// </returns>
     public static RuleFinding? JudgeState(StateFact fact, FactContext context)
     {
         if (
@@ -64,18 +65,20 @@ internal sealed class Spof4001() : FactRule(Rule)
             }
         }
 
+        var severity = fact.Tier == StateTier.A ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info;
+        var properties = ImmutableDictionary<string, string?>
+            .Empty.Add("dependencyKind", "inProcessState")
+            .Add("stateShape", char.ToLowerInvariant(fact.Shape.ToString()[0]) + fact.Shape.ToString().Substring(1))
+            .Add("stateTier", fact.Tier.ToString())
+            .Add("hasSharedCache", fact.Shape == StateShape.Map && HasSharedCache(context) ? "true" : null);
         return new RuleFinding(
             Rule,
             Fix,
-            fact.Tier == StateTier.A ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            severity,
             fact.Location,
             additional.ToImmutable(),
             ImmutableArray.Create(owner.Name + "." + fact.Member.Name, fact.Element),
-            ImmutableDictionary<string, string?>
-                .Empty.Add("dependencyKind", "inProcessState")
-                .Add("stateShape", char.ToLowerInvariant(fact.Shape.ToString()[0]) + fact.Shape.ToString().Substring(1))
-                .Add("stateTier", fact.Tier.ToString())
-                .Add("hasSharedCache", fact.Shape == StateShape.Map && HasSharedCache(context) ? "true" : null)
+            properties
         )
         {
             Replicated = fact is { Tier: StateTier.B, IsOriginal: true } ? (Consequence, null) : null,

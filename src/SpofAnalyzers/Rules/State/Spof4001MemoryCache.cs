@@ -3,8 +3,8 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4001 for <c>IMemoryCache</c>: what a request brings and nothing else keeps. Any other entry is a copy that can be read again, so that one sign of
-/// another source silences it.
+/// Reports SPOF4001 for request data that is stored only in an <c>IMemoryCache</c>. Other entries are copies that can be
+/// reloaded, so any evidence of another source suppresses the finding.
 /// </summary>
 internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
 {
@@ -18,33 +18,38 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
 
     public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {
+        if (operation is not IInvocationOperation call || !IsCache(call) || context.Options.StateMinTier == StateTier.A)
+        {
+            return null;
+        }
+
+        var isUnrecoverable = IsHandedOver(call, context, cancellationToken);
+        var storedValue = isUnrecoverable ? call.Arguments.Argument("value")?.Core() : Brought(call);
+        if (storedValue is not { Type: { } type })
+        {
+            return null;
+        }
+
+        var item = StateIndex.StateInCompilation(context).Content.Find(type) ?? (isUnrecoverable ? type : null);
         if (
-            operation is not IInvocationOperation call
-            || !IsCache(call)
-            || context.Options.StateMinTier == StateTier.A
-            || (
-                IsHandedOver(call, context, cancellationToken) is var isHandedOver && isHandedOver
-                    ? call.Arguments.Argument("value")?.Core()
-                    : Brought(call)
-            )
-                is not { Type: { } type }
-            || (StateIndex.StateInCompilation(context).Content.Find(type) ?? (isHandedOver ? type : null)) is not { } item
+            item is null
             || context.Options.StateTypesIgnored.Contains(item.Name)
-            || !(isHandedOver || CodePhase.IsServing(operation, context))
+            || !(isUnrecoverable || CodePhase.IsServing(operation, context))
             || DevelopmentOnly.Covers(operation)
             || WriteThrough.IsIn(Callbacks.GetScope(operation))
-            || (!isHandedOver && HasOtherSource(type, context, cancellationToken))
+            || (!isUnrecoverable && HasOtherSource(type, context, cancellationToken))
         )
         {
             return null;
         }
 
+        var severity = isUnrecoverable ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info;
         return Finding(call.NameLocation(), Spof4001.Fix, call.Receiver()?.Syntax.ToString() ?? "cache", item.Name) with
         {
-            Severity = isHandedOver ? DiagnosticSeverity.Warning : DiagnosticSeverity.Info,
+            Severity = severity,
             AdditionalLocations = (call.Receiver()?.Core() as IFieldReferenceOperation)?.Field.Locations
                 ?? ImmutableArray<Location>.Empty,
-            Replicated = isHandedOver ? (Spof4001.Consequence, null) : null,
+            Replicated = isUnrecoverable ? (Spof4001.Consequence, null) : null,
             Properties = ImmutableDictionary<string, string?>
                 .Empty.Add("dependencyKind", "inProcessState")
                 .Add("stateShape", "map")
@@ -55,21 +60,27 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
     private static bool IsCache(IInvocationOperation call) =>
         call.TargetMethod is { Name: "Set", ContainingType: { Name: "CacheExtensions" } type } && type.IsInNamespace("Microsoft");
 
-    /// <summary>What lies under a key that was just drawn can be read again from nowhere, nor can a code that was drawn for a key, or what is good for one reading.</summary>
+    /// <summary>
+    /// Returns true if the entry cannot be reloaded from another source: its key is random, its value is a random code, or it is
+    /// removed when it is read.
+    /// </summary>
     private static bool IsHandedOver(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var (key, value) = (call.Arguments.Argument("key"), call.Arguments.Argument("value")?.Core());
-        return MakingOf(key).Any(IsDrawn)
-            || (
-                key?.Core() is { ConstantValue.HasValue: false }
-                && !Reads(Callbacks.GetScope(call))
-                && (
-                    (
-                        value?.Type is { SpecialType: SpecialType.System_String or SpecialType.System_Int32 }
-                        && MakingOf(value).Concat(value.DescendantsAndSelf()).Any(IsDrawn)
-                    ) || IsTakenOut(call, context, cancellationToken)
-                )
-            );
+        if (MakingOf(key).Any(IsDrawn))
+        {
+            return true;
+        }
+
+        if (key?.Core() is not { ConstantValue.HasValue: false } || Reads(Callbacks.GetScope(call)))
+        {
+            return false;
+        }
+
+        var isRandomCode =
+            value?.Type is { SpecialType: SpecialType.System_String or SpecialType.System_Int32 }
+            && MakingOf(value).Concat(value.DescendantsAndSelf()).Any(IsDrawn);
+        return isRandomCode || IsTakenOut(call, context, cancellationToken);
 
         IEnumerable<IOperation> MakingOf(IOperation? used) =>
             used.DescendantsAndSelf()
@@ -83,7 +94,10 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
         made is IInvocationOperation { TargetMethod: var method }
         && (method.Name == "NewGuid" || method.ContainingType.Name.StartsWith("Random", StringComparison.Ordinal));
 
-    /// <summary>True where other code of the same class reads an entry and removes it, and puts none in. Who only removes one takes a copy for stale.</summary>
+    /// <summary>
+    /// Returns true if other code in the same class reads and removes an entry without adding one. A removal without a read is
+    /// ordinary cache invalidation.
+    /// </summary>
     private static bool IsTakenOut(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         CallSearch
             .CallsByName("Remove", context, cancellationToken)
@@ -102,11 +116,13 @@ internal sealed class Spof4001MemoryCache() : OperationRule(Spof4001.Rule)
         operation is IInvocationOperation { TargetMethod: { ContainingType.Name: Cache or "CacheExtensions" } called }
         && called.Name == method;
 
-    /// <summary>The value, where it is a parameter of the code that answers.</summary>
+    /// <summary>Returns the cached value if it is a parameter of the enclosing code; otherwise, null.</summary>
     private static IParameterReferenceOperation? Brought(IInvocationOperation call) =>
         call.Arguments.Argument("value")?.Core() as IParameterReferenceOperation;
 
-    /// <summary>True when a factory makes such entries, or another place puts in what it got elsewhere.</summary>
+    /// <summary>
+    /// Returns true if a cache factory creates entries of the type, or other code caches a non-parameter value of it.
+    /// </summary>
     private static bool HasOtherSource(ITypeSymbol type, FactContext context, CancellationToken cancellationToken) =>
         new[] { "GetOrCreate", "GetOrCreateAsync" }
             .SelectMany(n => CallSearch.CallsByName(n, context, cancellationToken))

@@ -3,11 +3,12 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4001 for bare numbers: the next invoice number. A correlation id looks the same, so that names decide, and names are no proof: it is information.
+/// Reports SPOF4001 for counters, such as the next invoice number. Only the name distinguishes such a counter from a correlation
+/// ID, so the finding is informational.
 /// </summary>
 internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
 {
-    /// <summary>What people number, and must not number twice.</summary>
+    /// <summary>The words that name business records whose numbers must be unique.</summary>
     private static readonly string[] Documents =
     [
         "Invoice",
@@ -26,7 +27,7 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
         "Bill",
     ];
 
-    /// <summary>What makes a name one of figures that are only shown.</summary>
+    /// <summary>The words that identify a counter as a statistic or a technical value.</summary>
     private static readonly string[] Figures =
     [
         "Count",
@@ -71,7 +72,7 @@ internal sealed class Spof4001Numbers() : OperationRule(Spof4001.Rule)
             || (!field.IsStatic && StateIndex.StateInCompilation(context).SingletonForms(owner, cancellationToken).Count == 0)
             || Array.IndexOf(context.Options.StateTypesIgnored.ToArray(), owner.Name) >= 0
             || context.Options.StateMinTier == StateTier.A
-            // A store in memory is reported itself; a number that something else sets continues from there.
+            // An in-memory store gets its own finding. A counter that is assigned elsewhere resumes from that value.
             || owner.GetMembers().OfType<IFieldSymbol>().Any(f => StateContainer.ContainerOfType(f.Type) is not null)
             || SourceBodies.BodiesInCompilation(context).Assignments(field, cancellationToken).Any()
             || DevelopmentOnly.Covers(operation)

@@ -3,8 +3,8 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4002: a request is answered with "accepted", and what was accepted waits in the memory of the process for a hosted service, or is
-/// worked on by a task that nobody waits for. A stop in between loses it, and nobody is told.
+/// SPOF4002: Reports accepted work that exists only in memory, either queued for a hosted service or running in a task that is
+/// not awaited. If the process stops, the work is silently lost.
 /// </summary>
 internal sealed class Spof4002() : OperationRule(Rule)
 {
@@ -40,21 +40,32 @@ internal sealed class Spof4002() : OperationRule(Rule)
             return null;
         }
 
-        return call.Instance is { } instance
-            ? ContainerOperations.IsReceiver(instance.Type)
-                ? Queue(call, context, cancellationToken)
-                    ?? Channel(call, context, cancellationToken)
-                    ?? Functions(call, context, cancellationToken)
-                : null
-            : method.Name == "Run"
-            && context.Is(type, "System.Threading.Tasks.Task")
-            && Spof4002Tasks.Item(call, context) is { } item
-            && !DevelopmentOnly.Covers(call)
-                ? FindingAt(call, "Task.Run", $"processes {item.Name} after the response is sent", IsCritical(item.Name), [])
-                : null;
+        if (call.Instance is { } instance)
+        {
+            if (!ContainerOperations.IsReceiver(instance.Type))
+            {
+                return null;
+            }
+
+            return Queue(call, context, cancellationToken)
+                ?? Channel(call, context, cancellationToken)
+                ?? Functions(call, context, cancellationToken);
+        }
+
+        if (
+            method.Name != "Run"
+            || !context.Is(type, "System.Threading.Tasks.Task")
+            || Spof4002Tasks.Item(call, context) is not { } item
+            || DevelopmentOnly.Covers(call)
+        )
+        {
+            return null;
+        }
+
+        return FindingAt(call, "Task.Run", $"processes {item.Name} after the response is sent", IsCritical(item.Name), []);
     }
 
-    /// <summary>A field that a hosted service empties, at the place that fills it.</summary>
+    /// <summary>Reports an insertion into a member that a hosted service drains.</summary>
     private RuleFinding? Queue(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (
@@ -82,31 +93,46 @@ internal sealed class Spof4002() : OperationRule(Rule)
         );
     }
 
-    /// <summary>A channel that the container hands to the code that fills it and to the hosted service that empties it.</summary>
-    private RuleFinding? Channel(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        Spof4002Channels.Shared(call, context, cancellationToken) is { } shared
-        && !DevelopmentOnly.Covers(call)
-        && !Spof4002Channels.ArePersistedBefore(call, context, cancellationToken)
-            ? FindingAt(
-                call,
-                $"Channel<{shared.Item.Name}>",
-                $"queues {shared.Item.Name} in memory",
-                IsCritical(shared.Item.Name),
-                [shared.Creation.NameLocation(), shared.Reading.NameLocation()]
-            )
-            : null;
+    /// <summary>Reports a write to an injected channel that a hosted service reads.</summary>
+    private RuleFinding? Channel(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            Spof4002Channels.Shared(call, context, cancellationToken) is not { } channel
+            || DevelopmentOnly.Covers(call)
+            || Spof4002Channels.ArePersistedBefore(call, context, cancellationToken)
+        )
+        {
+            return null;
+        }
 
-    /// <summary>A queue of functions, at the place that fills it.</summary>
-    private RuleFinding? Functions(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
-        Spof4002Functions.Find(call, context, cancellationToken) is var (queue, item, places) && !DevelopmentOnly.Covers(call)
-            ? FindingAt(
-                call,
-                queue.ContainingType.Name + "." + queue.Name,
-                $"queues {item.Name} in memory",
-                IsCritical(item.Name) && IsCritical(queue.ContainingType.Name),
-                places.Cast<Location?>()
-            )
-            : null;
+        return FindingAt(
+            call,
+            $"Channel<{channel.Item.Name}>",
+            $"queues {channel.Item.Name} in memory",
+            IsCritical(channel.Item.Name),
+            [channel.Creation.NameLocation(), channel.Reading.NameLocation()]
+        );
+    }
+
+    /// <summary>Reports an insertion into a queue of delegates.</summary>
+    private RuleFinding? Functions(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            Spof4002Functions.Find(call, context, cancellationToken) is not var (queue, item, locations)
+            || DevelopmentOnly.Covers(call)
+        )
+        {
+            return null;
+        }
+
+        return FindingAt(
+            call,
+            queue.ContainingType.Name + "." + queue.Name,
+            $"queues {item.Name} in memory",
+            IsCritical(item.Name) && IsCritical(queue.ContainingType.Name),
+            locations.Cast<Location?>()
+        );
+    }
 
     private RuleFinding FindingAt(
         IInvocationOperation call,
@@ -122,11 +148,14 @@ internal sealed class Spof4002() : OperationRule(Rule)
             Properties = ImmutableDictionary<string, string?>.Empty.Add("dependencyKind", "inProcessState"),
         };
 
-    /// <summary>A queue or channel; of other containers only those in which a hosted service collects. Decides before anything costly is asked.</summary>
+    /// <summary>
+    /// Returns true if the container is a queue or a channel, or belongs to a hosted service. This cheap check runs before the
+    /// state analysis.
+    /// </summary>
     private static bool MayWait(ITypeSymbol container, INamedTypeSymbol owner) =>
         StateContainer.ContainerOfType(container) is not { Shape: not StateShape.Queue } || CodePhase.IsHosted(owner);
 
-    /// <summary>One finding for a member, at its first insertion.</summary>
+    /// <summary>Returns true if the call is the first insertion into the drained member, so that it is reported once.</summary>
     private static bool IsThis(StateFact fact, ISymbol member, IOperation call) =>
         fact is { IsDrainedByHostedService: true, IsMessagingPersistence: false, Insertion: { } insertion }
         && SymbolEqualityComparer.Default.Equals(fact.Member.OriginalDefinition, member.OriginalDefinition)

@@ -2,21 +2,24 @@ using SpofAnalyzers.State;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Where accepted work waits, and what shows that waiting there costs nothing.</summary>
+/// <summary>Finds the in-memory channels that hold accepted work, and checks whether the work is persisted first.</summary>
 internal static class Spof4002Channels
 {
     private static readonly string[] Creating = ["CreateUnbounded", "CreateBounded", "CreateUnboundedPrioritized"];
 
     private static readonly string[] Reading = ["ReadAllAsync", "ReadAsync", "TryRead"];
 
-    /// <summary>The field, property or parameter that holds the container; for a channel's writer the channel.</summary>
+    /// <summary>
+    /// Returns the reference to the container of a call's receiver. For a channel's writer, this is the channel.
+    /// </summary>
     public static IOperation Held(IOperation receiver) =>
         receiver.Unwrapped() is IPropertyReferenceOperation { Property.Name: "Writer", Instance: { } channel } writer
         && ContainerOperations.IsChannelEnd(writer.Type!)
             ? channel.Unwrapped()
             : receiver.Unwrapped();
 
-    /// <summary>The channel that is injected where the call writes to it; null unless its creation and a hosted service that reads it are in sight.</summary>
+    /// <summary>Returns the item type, the creation and a read of the injected channel that the call writes to.</summary>
+    /// <returns>Null unless the compilation registers the channel as a singleton and a hosted service reads it.</returns>
     public static (INamedTypeSymbol Item, IOperation Creation, IOperation Reading)? Shared(
         IInvocationOperation call,
         FactContext context,
@@ -52,7 +55,7 @@ internal static class Spof4002Channels
             : null;
     }
 
-    /// <summary>True when the code that hands the item over has written something to a store: its own function, or all who call it.</summary>
+    /// <summary>Returns true if the enclosing function, or every caller of it, writes to a store before the call.</summary>
     public static bool ArePersistedBefore(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (WritesBefore(call))
@@ -74,7 +77,7 @@ internal static class Spof4002Channels
         return callers.Count > 0 && callers.TrueForAll(WritesBefore);
     }
 
-    /// <summary>True when the function that the operation stands in persists something in front of it.</summary>
+    /// <summary>Returns true if the enclosing function writes to a store before the operation.</summary>
     public static bool WritesBefore(IOperation operation) =>
         Callbacks
             .GetScope(operation)
@@ -86,7 +89,7 @@ internal static class Spof4002Channels
                 && WriteThrough.Persists(c)
             );
 
-    /// <summary>Handed to the container: in the arguments of a registration, or kept in a local that is.</summary>
+    /// <summary>Returns true if the created object is passed to a singleton registration, directly or through a local.</summary>
     private static bool IsRegistered(IOperation creation) =>
         new FlowSearch<IOperation>([creation], use =>
             use.Ancestors().OfType<IVariableDeclaratorOperation>().Take(1).SelectMany(v => ValueFlow.FindReads(v.Symbol, use))

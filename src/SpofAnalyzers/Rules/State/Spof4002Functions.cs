@@ -3,12 +3,13 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// Queues of functions (<c>Channel&lt;Func&lt;CancellationToken, ValueTask&gt;&gt;</c>): the work is what a function has captured, and only the code that hands
-/// it over shows that.
+/// Analyzes queues of delegates, such as <c>Channel&lt;Func&lt;CancellationToken, ValueTask&gt;&gt;</c>. The queued data is
+/// captured by the delegates, so it is visible only in the code that enqueues them.
 /// </summary>
 internal static class Spof4002Functions
 {
-    /// <summary>The queue, the work in it and the places that show it; null unless a hosted service takes the functions out and one of them works on an item of the system.</summary>
+    /// <summary>Returns the queue that the call adds to, the type of the queued data, and the related locations.</summary>
+    /// <returns>Null unless a hosted service dequeues the delegates and one of them processes a domain type.</returns>
     public static (ISymbol Queue, INamedTypeSymbol Item, ImmutableArray<Location> Places)? Find(
         IInvocationOperation call,
         FactContext context,
@@ -31,7 +32,7 @@ internal static class Spof4002Functions
         return (queue, item, ImmutableArray.Create(queue.Locations[0], handed));
     }
 
-    /// <summary>What a function works on that the call puts in, or that somebody gives to the method around it.</summary>
+    /// <summary>Returns the domain type used by a lambda that is passed to the call or to its enclosing method.</summary>
     private static (INamedTypeSymbol Item, Location Handed)? Work(
         IInvocationOperation call,
         FactContext context,
@@ -65,22 +66,25 @@ internal static class Spof4002Functions
         return null;
     }
 
-    private static INamedTypeSymbol? ItemOf(
-        IOperation handing,
-        ImmutableArray<IArgumentOperation> arguments,
-        FactContext context
-    ) =>
-        arguments.Select(a => ObjectSettings.Lambda(a.Value)).FirstOrDefault(l => l is not null) is { } lambda
-        && !DevelopmentOnly.Covers(handing)
-        && !Spof4002Channels.WritesBefore(handing)
-            ? Spof4002Tasks
-                .Captured(lambda)
-                .Concat(lambda.Body.Descendants().OfType<IObjectCreationOperation>().Select(c => c.Type!))
-                .Select(StateIndex.StateInCompilation(context).Content.Find)
-                .FirstOrDefault(t => t is not null)
-            : null;
+    private static INamedTypeSymbol? ItemOf(IOperation handing, ImmutableArray<IArgumentOperation> arguments, FactContext context)
+    {
+        if (
+            arguments.Select(a => ObjectSettings.Lambda(a.Value)).FirstOrDefault(l => l is not null) is not { } lambda
+            || DevelopmentOnly.Covers(handing)
+            || Spof4002Channels.WritesBefore(handing)
+        )
+        {
+            return null;
+        }
 
-    /// <summary>The owner is the hosted service, or hands functions out by a member that one uses.</summary>
+        return Spof4002Tasks
+            .Captured(lambda)
+            .Concat(lambda.Body.Descendants().OfType<IObjectCreationOperation>().Select(c => c.Type!))
+            .Select(StateIndex.StateInCompilation(context).Content.Find)
+            .FirstOrDefault(t => t is not null);
+    }
+
+    /// <summary>Returns true if the owner is a hosted service, or exposes the delegates through a member that one uses.</summary>
     private static bool IsTakenByHostedService(
         INamedTypeSymbol owner,
         ITypeSymbol function,

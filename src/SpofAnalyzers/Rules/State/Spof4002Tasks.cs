@@ -2,18 +2,26 @@ using SpofAnalyzers.State;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Tasks that a request starts and does not wait for.</summary>
+/// <summary>Analyzes tasks that a request handler starts and does not await.</summary>
 internal static class Spof4002Tasks
 {
-    /// <summary>The item of the system that the task works on; null unless the task is let go, in code that answers a request, before anything was written.</summary>
-    public static INamedTypeSymbol? Item(IInvocationOperation run, FactContext context) =>
-        IsLetGo(run)
-        && run.Arguments.FirstOrDefault()?.Value is { } argument
-        && ObjectSettings.Lambda(argument) is { } lambda
-        && AnswersRequest(run)
-        && !Spof4002Channels.WritesBefore(run)
-            ? Captured(lambda).Select(StateIndex.StateInCompilation(context).Content.Find).FirstOrDefault(t => t is not null)
-            : null;
+    /// <summary>Returns the domain type that the lambda of a <c>Task.Run</c> call captures.</summary>
+    /// <returns>Null unless a request handler discards the task and has not written to a store before.</returns>
+    public static INamedTypeSymbol? Item(IInvocationOperation run, FactContext context)
+    {
+        if (
+            !IsLetGo(run)
+            || run.Arguments.FirstOrDefault()?.Value is not { } argument
+            || ObjectSettings.Lambda(argument) is not { } lambda
+            || !AnswersRequest(run)
+            || Spof4002Channels.WritesBefore(run)
+        )
+        {
+            return null;
+        }
+
+        return Captured(lambda).Select(StateIndex.StateInCompilation(context).Content.Find).FirstOrDefault(t => t is not null);
+    }
 
     private static bool IsLetGo(IOperation run) =>
         run.User() switch
@@ -23,7 +31,9 @@ internal static class Spof4002Tasks
             _ => false,
         };
 
-    /// <summary>Inside of a controller, a hub, a consumer, or the handler of an endpoint.</summary>
+    /// <summary>
+    /// Returns true if the operation is in a controller, hub, page model, message consumer or endpoint handler.
+    /// </summary>
     private static bool AnswersRequest(IOperation operation)
     {
         if (
@@ -56,7 +66,7 @@ internal static class Spof4002Tasks
         return false;
     }
 
-    /// <summary>Types of the parameters and locals around the lambda that its body uses.</summary>
+    /// <summary>Returns the types of the outer parameters and locals that the lambda captures.</summary>
     public static IEnumerable<ITypeSymbol> Captured(IAnonymousFunctionOperation lambda)
     {
         foreach (var operation in lambda.Body.Descendants())

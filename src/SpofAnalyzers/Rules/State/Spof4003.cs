@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4003: sessions go into the distributed cache, and the only one that is registered is the memory of the process. A restart logs every
-/// user out of what was begun, and a second replica does not know the sessions of the first.
+/// SPOF4003: Reports sessions whose only registered distributed cache is in process memory. A restart discards all sessions,
+/// and replicas do not share them.
 /// </summary>
 internal sealed class Spof4003() : OperationRule(Rule)
 {
@@ -34,19 +34,14 @@ internal sealed class Spof4003() : OperationRule(Rule)
             return null;
         }
 
-        // Who registers a session that no request opens keeps nothing.
+        // A registered session stores nothing unless the middleware is added too.
         var hasSession =
             CallSearch.Mentions(context, cancellationToken, "AddSession")
             && CallSearch.Mentions(context, cancellationToken, "UseSession");
         var isSession = type.Name == Spof4003Caches.SessionExtensions;
         if (!isSession && Spof4003Caches.IsOneArm(call.Syntax, context, cancellationToken))
         {
-            var arm = FindingAt(call, hasSession ? "sessions" : Cached, " in this branch")
-                .With("branch", hasSession ? "sessions" : "cache") with
-            {
-                Severity = DiagnosticSeverity.Info,
-            };
-            return hasSession ? arm.WithSeveralInstances("each takes this branch and has different data") : arm;
+            return CreateConditionalCacheFinding(call, hasSession);
         }
 
         if (isSession != hasSession || Spof4003Caches.HasOther(context, cancellationToken))
@@ -62,16 +57,31 @@ internal sealed class Spof4003() : OperationRule(Rule)
                 : only;
         }
 
-        return Spof4003Caches.Memory(context, cancellationToken) is { } memory
-            ? FindingAt(call, "sessions", $" (via '{memory.TargetMethod.Name}')") with
-            {
-                AdditionalLocations = ImmutableArray.Create(memory.NameLocation()),
-                Severity = IsUnused(context, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity,
-            }
-            : null;
+        if (Spof4003Caches.Memory(context, cancellationToken) is not { } memoryCacheCall)
+        {
+            return null;
+        }
+
+        return FindingAt(call, "sessions", $" (via '{memoryCacheCall.TargetMethod.Name}')") with
+        {
+            AdditionalLocations = ImmutableArray.Create(memoryCacheCall.NameLocation()),
+            Severity = IsUnused(context, cancellationToken) ? DiagnosticSeverity.Info : Rule.DefaultSeverity,
+        };
     }
 
-    /// <summary>True where the pages of the program are at hand and none names the session. A package may still fill it.</summary>
+    private RuleFinding CreateConditionalCacheFinding(IInvocationOperation call, bool hasSession)
+    {
+        var (contents, branch) = hasSession ? ("sessions", "sessions") : (Cached, "cache");
+        var finding = FindingAt(call, contents, " in this branch").With("branch", branch) with
+        {
+            Severity = DiagnosticSeverity.Info,
+        };
+        return hasSession ? finding.WithSeveralInstances("each takes this branch and has different data") : finding;
+    }
+
+    /// <summary>
+    /// Returns true if the project has controllers or pages and no source code uses the session. A package may still use it.
+    /// </summary>
     private static bool IsUnused(FactContext context, CancellationToken cancellationToken) =>
         CallSearch.Mentions(context, cancellationToken, "Controller", "PageModel")
         && !context

@@ -1,12 +1,12 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Which distributed caches a compilation registers.</summary>
+/// <summary>Determines which distributed caches a compilation registers.</summary>
 internal static class Spof4003Caches
 {
     public const string SessionExtensions = "SessionServiceCollectionExtensions";
     public const string MemoryExtensions = "MemoryCacheServiceCollectionExtensions";
 
-    /// <summary>Caches that are no <c>IDistributedCache</c>, and the one that is in memory.</summary>
+    /// <summary>The cache registration methods that add no <c>IDistributedCache</c>, or only the in-memory one.</summary>
     private static readonly HashSet<string> NotDistributed = new(StringComparer.Ordinal)
     {
         "AddMemoryCache",
@@ -20,7 +20,7 @@ internal static class Spof4003Caches
         "AddLazyCache",
     };
 
-    /// <summary>What registers the memory cache: by name, else on the way.</summary>
+    /// <summary>The methods that register the in-memory distributed cache, the explicit one first.</summary>
     private static readonly string[] Registering =
     [
         "AddDistributedMemoryCache",
@@ -29,7 +29,10 @@ internal static class Spof4003Caches
         "AddMvc",
     ];
 
-    /// <summary>True when another cache or session store is registered, or may be out of sight. The order of registrations does not matter.</summary>
+    /// <summary>
+    /// Returns true if another cache or session store is registered, or may be registered in code that is not available. The
+    /// order of registrations does not matter.
+    /// </summary>
     public static bool HasOther(FactContext context, CancellationToken cancellationToken) =>
         CallSearch.AnyName(IsOther, context, cancellationToken)
         || context.Compilation.SyntaxTrees.Any(t =>
@@ -50,7 +53,7 @@ internal static class Spof4003Caches
                 cancellationToken
             );
 
-    /// <summary>The call that registers the memory cache; null when none can be seen, and then another project must do it.</summary>
+    /// <summary>Returns the call that registers the in-memory cache, or null if this project has none.</summary>
     public static IInvocationOperation? Memory(FactContext context, CancellationToken cancellationToken) =>
         Registering
             .SelectMany(name => CallSearch.CallsByName(name, context, cancellationToken))
@@ -68,7 +71,10 @@ internal static class Spof4003Caches
             || name.IndexOf("Memcached", StringComparison.Ordinal) >= 0
         );
 
-    /// <summary>True where the name is implemented, or passed to a call other than one that asks for it.</summary>
+    /// <summary>
+    /// Returns true if the file uses the interface as a base type, in <c>typeof</c>, or as the type argument of a method that is
+    /// not a <c>Get…</c> method.
+    /// </summary>
     private static bool IsRegistered(string contract, SyntaxTree tree, CancellationToken cancellationToken) =>
         NameMentions
             .MentionsOfName(contract, tree, cancellationToken)
@@ -82,7 +88,7 @@ internal static class Spof4003Caches
                 }
             );
 
-    /// <summary>The name with the namespaces in front of it.</summary>
+    /// <summary>Returns the name including its namespace qualifiers.</summary>
     private static SyntaxNode Whole(SyntaxNode name)
     {
         while (name.Parent is QualifiedNameSyntax or AliasQualifiedNameSyntax)
@@ -93,7 +99,7 @@ internal static class Spof4003Caches
         return name;
     }
 
-    /// <summary>True when a branch chooses between the memory cache and others, so that a deployment may be left with this one.</summary>
+    /// <summary>Returns true if a condition chooses between the in-memory cache and others, so production may use it.</summary>
     public static bool IsOneArm(SyntaxNode memory, FactContext context, CancellationToken cancellationToken)
     {
         var others = context
@@ -111,7 +117,10 @@ internal static class Spof4003Caches
             );
     }
 
-    /// <summary>True where some function puts a value into the distributed cache, and waits for nothing else: neither a source nor a store of that value.</summary>
+    /// <summary>
+    /// Returns true if a function writes to the distributed cache and awaits nothing else. The value then has no other source or
+    /// store, so the cache holds the only copy.
+    /// </summary>
     public static bool HoldsOriginals(FactContext context, CancellationToken cancellationToken) =>
         new[] { "SetAsync", "SetStringAsync" }
             .SelectMany(name => CallSearch.CallsByName(name, context, cancellationToken))

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4004: cookies are encrypted with keys that only this machine has. When it is replaced, every user is signed out and every open form
-/// fails; a second replica rejects the cookies of the first.
+/// SPOF4004: Reports Data Protection keys that exist on only one machine. Replacing the machine signs out every user and
+/// invalidates open forms, and replicas reject each other's cookies.
 /// </summary>
 internal sealed class Spof4004() : OperationRule(Rule)
 {
@@ -20,7 +20,10 @@ internal sealed class Spof4004() : OperationRule(Rule)
         "Data Protection keys protect authentication cookies, sessions and antiforgery tokens. Keys that are stored on one machine are lost with it, and other replicas cannot read what they protect."
     );
 
-    /// <summary>Calls that make the application issue protected cookies or tokens, the most telling first, with the type that declares them.</summary>
+    /// <summary>
+    /// The methods that make an application issue protected cookies or tokens, with their declaring types. The most specific
+    /// methods come first.
+    /// </summary>
     private static readonly (string Name, string Type)[] Issuers =
     [
         ("AddDataProtection", "DataProtectionServiceCollectionExtensions"),
@@ -39,7 +42,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
         ("AddAntiforgery", "AntiforgeryServiceCollectionExtensions"),
     ];
 
-    /// <summary>Calls of IdentityServer and OpenIddict by which each instance makes the keys of its tokens itself.</summary>
+    /// <summary>The IdentityServer and OpenIddict methods that make each instance generate its own token keys.</summary>
     private static readonly string[] TokenKeys =
     [
         "AddDeveloperSigningCredential",
@@ -49,7 +52,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
         "AddEphemeralEncryptionKey",
     ];
 
-    /// <summary>Names that show pages or forms, whose tokens are what MVC protects.</summary>
+    /// <summary>The names that indicate pages or forms, whose antiforgery tokens MVC protects.</summary>
     private static readonly string[] Pages =
     [
         "View",
@@ -88,34 +91,62 @@ internal sealed class Spof4004() : OperationRule(Rule)
 
         if (type == "DataProtectionBuilderExtensions")
         {
-            return !MayRunInProduction(call) ? null
-                : name == "UseEphemeralDataProtectionProvider"
-                && !(RegistrationBranch.IsConditional(operation.Syntax) && HasOther(context, cancellationToken))
-                    ? FindingAt(call, "loses its keys on restart. Users are signed out. " + ShareKeys, DiagnosticSeverity.Warning)
-                : name == "PersistKeysToFileSystem" ? OfFolder(call)
-                : null;
+            return MayRunInProduction(call) ? AnalyzeKeyStorageCall(call, context, cancellationToken) : null;
         }
 
-        return
-            Issuers.Contains((name, type))
-            && !DevelopmentOnly.Covers(operation)
-            && IsFirst(call, context, cancellationToken)
-            && !IsConfigured(context, cancellationToken)
-            ? FindingAt(call, "uses machine-local keys. Other replicas reject its cookies. " + ShareKeys, DiagnosticSeverity.Info)
-            : null;
+        if (
+            !Issuers.Contains((name, type))
+            || DevelopmentOnly.Covers(operation)
+            || !IsFirst(call, context, cancellationToken)
+            || IsConfigured(context, cancellationToken)
+        )
+        {
+            return null;
+        }
+
+        return FindingAt(
+            call,
+            "uses machine-local keys. Other replicas reject its cookies. " + ShareKeys,
+            DiagnosticSeverity.Info
+        );
     }
 
-    /// <summary>Whether the folder is a volume that replicas share, only the platform knows; a network share is one.</summary>
+    private RuleFinding? AnalyzeKeyStorageCall(
+        IInvocationOperation call,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = call.TargetMethod.Name;
+        if (
+            name == "UseEphemeralDataProtectionProvider"
+            && !(RegistrationBranch.IsConditional(call.Syntax) && HasOther(context, cancellationToken))
+        )
+        {
+            return FindingAt(call, "loses its keys on restart. Users are signed out. " + ShareKeys, DiagnosticSeverity.Warning);
+        }
+
+        return name == "PersistKeysToFileSystem" ? OfFolder(call) : null;
+    }
+
+    /// <summary>
+    /// Reports keys that are stored in a folder, unless it is a UNC path. The code does not show whether any other folder is a
+    /// shared volume, so the finding is informational.
+    /// </summary>
     private RuleFinding? OfFolder(IInvocationOperation call)
     {
-        var path = call.Arguments.Argument("directory")?.Core() is IObjectCreationOperation { Arguments: [{ Value: var given }] }
-            ? given.ConstantValue
+        var path = call.Arguments.Argument("directory")?.Core()
+            is IObjectCreationOperation { Arguments: [{ Value: var pathArgument }] }
+            ? pathArgument.ConstantValue
             : default;
-        return path is { HasValue: true, Value: string folder }
-            ? folder.StartsWith(@"\\", StringComparison.Ordinal)
-                ? null
-                : FindingAt(call, Message("'" + folder + "'"), DiagnosticSeverity.Info, folder)
-            : FindingAt(call, Message("a folder"), DiagnosticSeverity.Info, "");
+        if (path is not { HasValue: true, Value: string folder })
+        {
+            return FindingAt(call, Message("a folder"), DiagnosticSeverity.Info, "");
+        }
+
+        return folder.StartsWith(@"\\", StringComparison.Ordinal)
+            ? null
+            : FindingAt(call, Message("'" + folder + "'"), DiagnosticSeverity.Info, folder);
 
         static string Message(string where) =>
             $"stores the keys in {where}. Replicas that do not share it reject each other's cookies. Mount it from a shared volume, or use a shared key store";
@@ -133,7 +164,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
         {
             Severity = severity,
 
-            // Many who ask for views render no form.
+            // Many applications add MVC views but render no forms.
             Replicated = method is "AddMvc" or "AddControllersWithViews"
                 ? null
                 : ("they reject each other's cookies and forms", folder),
@@ -141,7 +172,7 @@ internal sealed class Spof4004() : OperationRule(Rule)
         };
     }
 
-    /// <summary>One finding for the application: at its most telling call.</summary>
+    /// <summary>Returns true if the call is the most specific cookie-issuing call, so the application is reported once.</summary>
     private static bool IsFirst(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         Issuers
             .Where(i => i.Name is not ("AddMvc" or "AddControllersWithViews") || !ServesProgramsOnly(context, cancellationToken))
@@ -166,11 +197,11 @@ internal sealed class Spof4004() : OperationRule(Rule)
                 cancellationToken
             );
 
-    /// <summary>True when another arm may give the keys a longer life.</summary>
+    /// <summary>Returns true if the code persists the keys somewhere, possibly in another branch.</summary>
     private static bool HasOther(FactContext context, CancellationToken cancellationToken) =>
         HasRepository(context, cancellationToken) || CallSearch.Mentions(context, cancellationToken, "PersistKeysToFileSystem");
 
-    /// <summary>True when keys are given a place other than a folder.</summary>
+    /// <summary>Returns true if the code persists the keys to a repository other than the file system.</summary>
     private static bool HasRepository(FactContext context, CancellationToken cancellationToken) =>
         CallSearch.AnyName(
             n => n.StartsWith("PersistKeysTo", StringComparison.Ordinal) && n != "PersistKeysToFileSystem",
@@ -181,12 +212,12 @@ internal sealed class Spof4004() : OperationRule(Rule)
     private static bool MayRunInProduction(IOperation call) =>
         !DevelopmentOnly.Covers(call) && !RegistrationBranch.IsOutsideOfProduction(call.Syntax);
 
-    /// <summary>True when its controllers are in sight, and none shows a page.</summary>
+    /// <summary>Returns true if the project declares controllers and none of its code renders a page or a form.</summary>
     private static bool ServesProgramsOnly(FactContext context, CancellationToken cancellationToken) =>
         CallSearch.Mentions(context, cancellationToken, "ApiController", "ControllerBase", "Controller")
         && !CallSearch.Mentions(context, cancellationToken, Pages);
 
-    /// <summary>A conditional call is information, because its branch may not run in production.</summary>
+    /// <summary>Reports a per-instance token key. A conditional call is informational, as it may not run in production.</summary>
     private RuleFinding OfTokenKeys(IOperation call)
     {
         var isCertain = !RegistrationBranch.IsConditional(call.Syntax);

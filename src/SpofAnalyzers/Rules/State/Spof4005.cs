@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4005: a hub reaches only the clients that are connected to its own process. Without a backplane a second replica splits the users in
-/// two groups that do not hear each other, so the service stays at one replica.
+/// SPOF4005: Reports SignalR without a backplane. A hub reaches only the clients that are connected to its own process, so the
+/// service cannot scale beyond one replica without losing messages.
 /// </summary>
 internal sealed class Spof4005() : OperationRule(Rule)
 {
@@ -19,7 +19,7 @@ internal sealed class Spof4005() : OperationRule(Rule)
         "Each SignalR connection belongs to one process. Messages reach clients on other replicas only through a backplane, and a Blazor Server circuit ends with its replica."
     );
 
-    /// <summary>Methods of the server builder that say how messages are written, not whom they reach.</summary>
+    /// <summary>The SignalR builder methods that configure protocols or options and do not add a backplane.</summary>
     private static readonly HashSet<string> Harmless = new(StringComparer.Ordinal)
     {
         "AddJsonProtocol",
@@ -56,15 +56,11 @@ internal sealed class Spof4005() : OperationRule(Rule)
             return null;
         }
 
-        var finding = Finding(
-                call.NameLocation(),
-                isHub ? HubFix : CircuitFix,
-                method.Name,
-                isHub
-                    ? "has no backplane. Clients on other replicas miss messages. Add AddStackExchangeRedis (package Microsoft.AspNetCore.SignalR.StackExchangeRedis)"
-                    : "keeps each user's circuit in one replica's memory. The circuit is lost with that replica. Use sticky sessions and store important state elsewhere"
-            )
-            .With("dependencyKind", "inProcessState");
+        var fix = isHub ? HubFix : CircuitFix;
+        var problem = isHub
+            ? "has no backplane. Clients on other replicas miss messages. Add AddStackExchangeRedis (package Microsoft.AspNetCore.SignalR.StackExchangeRedis)"
+            : "keeps each user's circuit in one replica's memory. The circuit is lost with that replica. Use sticky sessions and store important state elsewhere";
+        var finding = Finding(call.NameLocation(), fix, method.Name, problem).With("dependencyKind", "inProcessState");
         return isHub ? finding.WithSeveralInstances("clients miss messages") : finding.AsInfo();
     }
 
@@ -95,7 +91,7 @@ internal sealed class Spof4005() : OperationRule(Rule)
             )
         || context.Compilation.SyntaxTrees.Any(t => HasUnknownExtension(t, context, cancellationToken));
 
-    /// <summary>True when the builder is given something by a method whose library is not at hand, such as an older backplane.</summary>
+    /// <summary>Returns true if the file calls an unresolved method on the SignalR builder, such as an older backplane.</summary>
     private static bool HasUnknownExtension(SyntaxTree tree, FactContext context, CancellationToken cancellationToken)
     {
         var names = TreeNames.NamesInFile(tree, cancellationToken);
@@ -114,8 +110,8 @@ internal sealed class Spof4005() : OperationRule(Rule)
     }
 
     /// <summary>
-    /// True when the hubs that can be seen talk to nobody but the caller, and nothing outside of them sends: then no message has to cross
-    /// replicas.
+    /// Returns true if the declared hubs send only to the caller and no code sends from outside a hub, so that no message has to
+    /// reach another replica.
     /// </summary>
     private static bool HubsAnswerCallersOnly(FactContext context, CancellationToken cancellationToken)
     {
@@ -138,7 +134,9 @@ internal sealed class Spof4005() : OperationRule(Rule)
         return hasHub;
     }
 
-    /// <summary><c>Clients.All</c>, <c>Clients.Group(…)</c>: anything behind the clients but the caller.</summary>
+    /// <summary>
+    /// Returns true for any use of <c>Clients</c> other than <c>Clients.Caller</c>, such as <c>Clients.All</c>.
+    /// </summary>
     private static bool IsWide(SimpleNameSyntax clients) =>
         TreeNames.Qualified(clients).Parent is not MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Caller" };
 }

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4006: a scheduler that keeps its jobs in memory forgets on every restart what it was asked to do later, and two replicas of it do
-/// everything twice.
+/// SPOF4006: Reports a scheduler that keeps its jobs in memory. It loses pending jobs on every restart, and each replica runs
+/// every job.
 /// </summary>
 internal sealed class Spof4006() : OperationRule(Rule)
 {
@@ -20,7 +20,7 @@ internal sealed class Spof4006() : OperationRule(Rule)
         "In-memory jobs and triggers are lost on restart and are not shared between replicas. A persistent store keeps them and lets another replica run them."
     );
 
-    /// <summary>Words in the name of a job that only brings a copy up to date: what it misses, the next start makes good.</summary>
+    /// <summary>The words that identify a job that only refreshes cached data, for which a missed run is harmless.</summary>
     private static readonly string[] Refreshing = ["Cache", "Refresh", "Warmup", "WarmUp", "Reload"];
 
     public override IReadOnlyList<string> Calls =>
@@ -64,22 +64,30 @@ internal sealed class Spof4006() : OperationRule(Rule)
             : finding;
     }
 
-    /// <summary>An arm of a choice between stores is an option, no decision.</summary>
-    private RuleFinding? Hangfire(IOperation at, string marker, FactContext context, CancellationToken cancellationToken) =>
-        RegistrationBranch.IsConditional(at.Syntax) && CallSearch.AnyName(IsOtherStorage, context, cancellationToken)
-            ? null
-            : FindingAt(
-                at,
-                HangfireFix,
-                "Hangfire",
-                marker,
-                "Enqueued and scheduled jobs are lost on restart. Use persistent storage (for example, package Hangfire.SqlServer)"
-            ) with
-            {
-                Severity = OnlyRecurs(context, cancellationToken) ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
-            };
+    /// <summary>Reports in-memory Hangfire storage, unless a condition chooses between it and another storage.</summary>
+    private RuleFinding? Hangfire(IOperation at, string marker, FactContext context, CancellationToken cancellationToken)
+    {
+        if (RegistrationBranch.IsConditional(at.Syntax) && CallSearch.AnyName(IsOtherStorage, context, cancellationToken))
+        {
+            return null;
+        }
 
-    /// <summary>Every start declares the recurring jobs anew: what can be lost is a run that was due in between.</summary>
+        return FindingAt(
+            at,
+            HangfireFix,
+            "Hangfire",
+            marker,
+            "Enqueued and scheduled jobs are lost on restart. Use persistent storage (for example, package Hangfire.SqlServer)"
+        ) with
+        {
+            Severity = OnlyRecurs(context, cancellationToken) ? DiagnosticSeverity.Info : DiagnosticSeverity.Warning,
+        };
+    }
+
+    /// <summary>
+    /// Returns true if the project uses only recurring jobs. They are registered again at every start, so only runs that were due
+    /// during the downtime are lost.
+    /// </summary>
     private static bool OnlyRecurs(FactContext context, CancellationToken cancellationToken) =>
         CallSearch.Mentions(context, cancellationToken, "RecurringJob", "IRecurringJobManager")
         && !CallSearch.Mentions(
@@ -103,7 +111,9 @@ internal sealed class Spof4006() : OperationRule(Rule)
                 "Scheduled jobs are lost on restart, and every replica fires every trigger. Call UsePersistentStore with UseClustering"
             );
 
-    /// <summary>Without a word about a store, Quartz takes the one in memory; properties and configuration may name another.</summary>
+    /// <summary>
+    /// Reports <c>AddQuartz</c> if neither code nor configuration selects a job store. The default is in memory.
+    /// </summary>
     private RuleFinding? Quartz(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         call.Arguments.Argument("properties") is not null
         || CallSearch.Mentions(
@@ -146,7 +156,7 @@ internal sealed class Spof4006() : OperationRule(Rule)
     private static bool IsForServices(IInvocationOperation call) =>
         call.TargetMethod.ContainingAssembly?.Name.StartsWith("Quartz", StringComparison.Ordinal) == true;
 
-    /// <summary>True when all jobs that are declared have such a name, and there is one.</summary>
+    /// <summary>Returns true if there is at least one job and the name of every job indicates a cache refresh.</summary>
     private static bool RefreshesOnly(FactContext context, CancellationToken cancellationToken)
     {
         var jobs = new[] { "AddJob", "ScheduleJob", "Schedule" }

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4007: the clustering, storage and reminders that libraries offer for development keep in one process what the cluster stands on.
-/// When that process is lost, so is the cluster, however many nodes it has.
+/// SPOF4007: Reports clustering, storage and reminder providers that are meant for development. They keep essential cluster state
+/// in one process, so the cluster fails with that process regardless of the number of nodes.
 /// </summary>
 internal sealed class Spof4007() : OperationRule(Rule)
 {
@@ -43,7 +43,8 @@ internal sealed class Spof4007() : OperationRule(Rule)
             return null;
         }
 
-        // The last registration wins, so any other provider may replace this one; grain storages and streams stand side by side by name.
+        // The last registration wins, so any other provider may replace this one. Grain storage and stream providers coexist
+        // under different names.
         var isReplaced = mark.IsNamed
             ? (
                 RegistrationBranch.IsConditional(call.Syntax)
@@ -53,7 +54,7 @@ internal sealed class Spof4007() : OperationRule(Rule)
         return isReplaced ? null : FindingAt(call, mark);
     }
 
-    /// <summary>In an AppHost a condition asks whether it runs on the developer's machine or is published.</summary>
+    /// <summary>Reports unconditional calls only. In an AppHost, a condition separates local runs from publishing.</summary>
     private RuleFinding? Aspire(IInvocationOperation call) =>
         Spof4007Marks.MarkOfMethod(call.TargetMethod.Name) is { } mark
         && !RegistrationBranch.IsConditional(call.Syntax)
@@ -61,20 +62,27 @@ internal sealed class Spof4007() : OperationRule(Rule)
             ? FindingAt(call, mark)
             : null;
 
-    /// <summary>Akka.NET: a list of one seed node.</summary>
-    private RuleFinding? Seeds(ISimpleAssignmentOperation assignment, FactContext context, CancellationToken cancellationToken) =>
-        assignment is { Target: IPropertyReferenceOperation { Property.ContainingType: { Name: "ClusterOptions" } type } }
-        && type.IsInNamespace("Akka")
-        && IsOne(assignment.Value.Core())
-        && !DevelopmentOnly.Covers(assignment)
-        && !CallSearch.Mentions(context, cancellationToken, "WithClusterBootstrap", "WithAkkaManagement")
-            ? Finding(
-                assignment.Value.Syntax.GetLocation(),
-                "List several seed nodes, or discover them with Cluster Bootstrap (package Akka.Management).",
-                "SeedNodes",
-                "lists a single node. While it is down, no other node can join the cluster. List several seed nodes or use package Akka.Management"
-            )
-            : null;
+    /// <summary>Reports an Akka.NET seed node list that has one entry.</summary>
+    private RuleFinding? Seeds(ISimpleAssignmentOperation assignment, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            assignment is not { Target: IPropertyReferenceOperation { Property.ContainingType: { Name: "ClusterOptions" } type } }
+            || !type.IsInNamespace("Akka")
+            || !IsOne(assignment.Value.Core())
+            || DevelopmentOnly.Covers(assignment)
+            || CallSearch.Mentions(context, cancellationToken, "WithClusterBootstrap", "WithAkkaManagement")
+        )
+        {
+            return null;
+        }
+
+        return Finding(
+            assignment.Value.Syntax.GetLocation(),
+            "List several seed nodes, or discover them with Cluster Bootstrap (package Akka.Management).",
+            "SeedNodes",
+            "lists a single node. While it is down, no other node can join the cluster. List several seed nodes or use package Akka.Management"
+        );
+    }
 
     private RuleFinding FindingAt(IInvocationOperation call, Spof4007Mark mark) =>
         Finding(call.NameLocation(), mark.Fix, call.TargetMethod.Name, mark.Loss) with

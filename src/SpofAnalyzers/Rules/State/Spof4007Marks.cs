@@ -1,13 +1,13 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>What one of the development methods puts into a single process.</summary>
-/// <param name="Loss">What is lost with the process.</param>
-/// <param name="Fix">What to use instead.</param>
-/// <param name="IsNamed">True where several providers stand side by side, each under a name.</param>
-/// <param name="IsAlternative">Tells the name of a method that registers a real provider for the same purpose.</param>
+/// <summary>Describes an Orleans development provider that keeps cluster state in a single process.</summary>
+/// <param name="Loss">The message text that describes the consequence of losing the process.</param>
+/// <param name="Fix">The text of the suggested fix.</param>
+/// <param name="IsNamed">True if several providers of this kind can coexist under different names.</param>
+/// <param name="IsAlternative">Returns true for the name of a method that registers a production provider of this kind.</param>
 internal sealed record Spof4007Mark(string Loss, string Fix, bool IsNamed, Func<string, bool> IsAlternative);
 
-/// <summary>The development methods of Orleans and of its Aspire integration.</summary>
+/// <summary>Maps the methods of Orleans and its Aspire integration to the development providers that they register.</summary>
 internal static class Spof4007Marks
 {
     private const string ClusteringFix =
@@ -75,17 +75,20 @@ internal static class Spof4007Marks
 
     public static Spof4007Mark? MarkOfMethod(string method) => ByName.TryGetValue(method, out var mark) ? mark : null;
 
-    /// <summary>The constant name that a provider is registered under; "Default" where the method says so, null where it is not constant.</summary>
-    public static string? NameOf(IInvocationOperation call) =>
-        call.Arguments.Argument("name") is { } name
-            ? name.ConstantValue is { HasValue: true, Value: string text }
-                ? text
-                : null
-            : call.TargetMethod.Name.EndsWith("AsDefault", StringComparison.Ordinal)
-                ? "Default"
-                : null;
+    /// <summary>
+    /// Returns the name of the registered provider: "Default" for <c>…AsDefault</c>, or null if it is not constant.
+    /// </summary>
+    public static string? NameOf(IInvocationOperation call)
+    {
+        if (call.Arguments.Argument("name") is { } name)
+        {
+            return name.ConstantValue is { HasValue: true, Value: string text } ? text : null;
+        }
 
-    /// <summary>True when a real provider is registered under the same name, or under one that cannot be seen.</summary>
+        return call.TargetMethod.Name.EndsWith("AsDefault", StringComparison.Ordinal) ? "Default" : null;
+    }
+
+    /// <summary>Returns true if a production provider is registered under the same name or under an unknown name.</summary>
     public static bool IsRegisteredAgain(
         IInvocationOperation call,
         Spof4007Mark mark,

@@ -3,8 +3,8 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4008: sagas and outboxes exist so that work survives a crash half way. Kept in memory they are lost in exactly that crash: orders stay
-/// half done, and messages that were promised are never sent.
+/// SPOF4008: Reports saga or outbox state that is kept in memory. Sagas and outboxes exist so that work survives a crash; in
+/// memory, a crash leaves workflows half done and messages unsent.
 /// </summary>
 internal sealed class Spof4008() : OperationRule(Rule)
 {
@@ -64,7 +64,7 @@ internal sealed class Spof4008() : OperationRule(Rule)
             case "InMemoryRepository" when type.IsInNamespace("MassTransit"):
                 return Library(call, method.Name, "saga state", IsRepository, context, cancellationToken);
 
-            // The provider is a default: a saga with a repository of its own does not ask it, and without a saga nobody does.
+            // The provider is only a default, so it has no effect if a saga has its own repository or if there is no saga.
             case "SetInMemorySagaRepositoryProvider" when type.IsInNamespace("MassTransit"):
                 return
                     CallSearch.AnyName(IsRepository, context, cancellationToken)
@@ -87,19 +87,18 @@ internal sealed class Spof4008() : OperationRule(Rule)
             case "UseInMemoryStorage"
                 when type.ContainingAssembly.Name.StartsWith("DotNetCore.CAP", StringComparison.Ordinal) || IsCap(method):
                 return Library(call, method.Name, "published and received messages", IsStorage, context, cancellationToken);
-            case var _ when ServiceRegistrations.IsSingleton(call):
-                return OwnStore(call, context, cancellationToken);
             default:
-                return null;
+                return ServiceRegistrations.IsSingleton(call) ? OwnStore(call, context, cancellationToken) : null;
         }
     }
 
-    /// <param name="at">The call or creation.</param>
-    /// <param name="marker">What it is called.</param>
-    /// <param name="what">What is kept in memory.</param>
-    /// <param name="isAlternative">Names of methods that choose something else, in the other arm of a choice.</param>
-    /// <param name="context">The compilation.</param>
-    /// <param name="cancellationToken">Stops the search.</param>
+    /// <summary>Reports the in-memory store of a messaging library, unless it is meant for development or is optional.</summary>
+    /// <param name="at">The call or object creation that selects the in-memory store.</param>
+    /// <param name="marker">The name of the API, for the message.</param>
+    /// <param name="what">A description of the data that is kept in memory.</param>
+    /// <param name="isAlternative">Returns true for the name of a method that selects a persistent store. Can be null.</param>
+    /// <param name="context">The analysis context of the compilation.</param>
+    /// <param name="cancellationToken">Cancels the search for other calls.</param>
     private RuleFinding? Library(
         IOperation at,
         string marker,
@@ -122,7 +121,7 @@ internal sealed class Spof4008() : OperationRule(Rule)
     private RuleFinding FindingAt(IOperation at, string marker, string what) =>
         Finding(at.NameLocation(), Fix, marker, what).With("dependencyKind", "inProcessState");
 
-    /// <summary>A hand-written store behind a contract of the messaging, shown to hold what it is given.</summary>
+    /// <summary>Reports a custom singleton that implements a saga or outbox interface and keeps its data in memory.</summary>
     private RuleFinding? OwnStore(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (

@@ -3,8 +3,8 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4009: a hosted service that does its round by the clock does it in every replica. Where the round writes to a shared store, the service
-/// either stays at one replica, or does everything as often as it runs.
+/// SPOF4009: Reports a periodic hosted service that writes to a shared store or sends messages without a lock. Every replica runs
+/// the service, so the application is either limited to one replica or repeats the work.
 /// </summary>
 internal sealed class Spof4009() : TypeRule(Rule)
 {
@@ -20,7 +20,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
         isEnabledByDefault: false
     );
 
-    /// <summary>Words of identifiers and SQL by which code says that it takes ownership first.</summary>
+    /// <summary>The words in identifiers and SQL that indicate a lock, a lease or leader election.</summary>
     private static readonly string[] Ownership =
     [
         "Lock",
@@ -117,7 +117,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
             .AlsoAt(write.NameLocation())
             .With("dependencyKind", "lock");
 
-        // To clean up or to refresh twice does no harm, and instances that take their work from a queue share it.
+        // Repeating a cleanup or a refresh is harmless, and instances that consume a queue share its work.
         var isDoneTwice =
             Array.Exists(calls, c => Sends(c) || (Writes(c) && CallVerbs.StartsWithWord(c.TargetMethod.Name, Adding)))
             && !Array.Exists(calls, c => CallVerbs.StartsWithWord(c.TargetMethod.Name, Taking))
@@ -134,7 +134,10 @@ internal sealed class Spof4009() : TypeRule(Rule)
             _ => false,
         };
 
-    /// <summary>A timer, or a loop that waits for the clock. By syntax: the time often comes from a library that is not at hand.</summary>
+    /// <summary>
+    /// Returns true if the type creates a timer or has a loop with a delay. The check is syntactic, because the interval often
+    /// comes from a library that is not available.
+    /// </summary>
     private static bool Ticks(SyntaxNode type) =>
         type.DescendantNodes()
             .Any(n =>
@@ -153,7 +156,7 @@ internal sealed class Spof4009() : TypeRule(Rule)
                 )
             );
 
-    /// <summary>A file is of one machine; what counts is a store that the replicas share.</summary>
+    /// <summary>Returns true if the call writes to a store that replicas share. Local files do not count.</summary>
     private static bool Writes(IInvocationOperation call) =>
         WriteThrough.Persists(call) && call.TargetMethod.ContainingType?.IsInNamespace("System") != true;
 

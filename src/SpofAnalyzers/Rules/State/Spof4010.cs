@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4010: a lock that one operating system keeps does not hold between machines. As long as it is needed the service cannot run twice; when it
-/// does, both replicas hold the lock.
+/// SPOF4010: Reports a lock that works on only one machine. Replicas on different machines can hold it at the same time, so the
+/// service cannot safely run more than one instance.
 /// </summary>
 internal sealed class Spof4010() : OperationRule(Rule)
 {

@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF4010: a static flag that requests or ticks of one process ask before they go on, set and cleared by the same method.</summary>
+/// <summary>Reports SPOF4010 for a static flag that a method tests, sets and clears to keep other requests or runs out.</summary>
 internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
 {
-    /// <summary>Flags that say what happened once in this process, and are true of this process only.</summary>
+    /// <summary>The words that identify a flag that only describes the state of its own process.</summary>
     private static readonly string[] Local = ["init", "dispos", "warn", "log", "metric", "ready", "warm", "cache"];
 
     public override IReadOnlyList<string> Bases =>
@@ -41,7 +41,7 @@ internal sealed class Spof4010Guards() : TypeRule(Spof4010.Rule)
         && !field.GetAttributes().Any(a => a.AttributeClass?.Name == "ThreadStaticAttribute")
         && !Local.Any(w => field.Name.IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 
-    /// <summary>Asked in a condition, set, and cleared again.</summary>
+    /// <summary>Returns true if the body tests the flag in a condition, sets it and clears it.</summary>
     private static bool Guards(IOperation body, IFieldSymbol flag)
     {
         bool isAsked = false,

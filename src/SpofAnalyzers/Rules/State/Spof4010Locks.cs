@@ -1,12 +1,12 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Locks that the operating system keeps: named ones and files.</summary>
+/// <summary>Recognizes operating system locks: named synchronization primitives and lock files.</summary>
 internal static class Spof4010Locks
 {
-    /// <summary>Files that are made again with the same content, so that two writers do no harm.</summary>
+    /// <summary>The words that identify regenerated files, for which concurrent writers are harmless.</summary>
     private static readonly string[] Repeatable = ["thumb", "cache", "image", "preview"];
 
-    /// <summary>The named primitive in words; null without a name, and for the guard that lets a program start once.</summary>
+    /// <summary>Describes a named synchronization primitive. Returns null if it is unnamed or a single-instance guard.</summary>
     public static string? Named(IObjectCreationOperation creation, FactContext context, CancellationToken cancellationToken)
     {
         if (
@@ -23,7 +23,7 @@ internal static class Spof4010Locks
             : $"A named {creation.Type!.Name}";
     }
 
-    /// <summary>The lock file in words: opened for this process alone, and called a lock.</summary>
+    /// <summary>Describes a file that is opened exclusively and named like a lock file. Returns null for other files.</summary>
     public static string? File(
         ImmutableArray<IArgumentOperation> arguments,
         FactContext context,
@@ -45,7 +45,10 @@ internal static class Spof4010Locks
             : null;
     }
 
-    /// <summary><c>new Mutex(true, "Global\\shop", out var isFirst)</c> while the program starts: one instance per machine is what is wanted.</summary>
+    /// <summary>
+    /// Returns true if the primitive is created during startup, as in <c>new Mutex(true, "Global\\shop", out var isFirst)</c>.
+    /// Such a lock intentionally allows one instance per machine.
+    /// </summary>
     private static bool GuardsStart(
         IObjectCreationOperation creation,
         FactContext context,

@@ -3,17 +3,17 @@ using SpofAnalyzers.State;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4010: a semaphore of the process that lets one request after the other ask a shared database and then change it. The database is shared
-/// by all replicas, the semaphore is not. What else a semaphore guards lives in the process, and there it is right.
+/// Reports SPOF4010 for an in-process semaphore that serializes a read and a write of a database. All replicas share the database
+/// but not the semaphore. Semaphores that guard in-process state are not reported.
 /// </summary>
 internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
 {
     private const string SaveChanges = "SaveChanges";
 
-    /// <summary>Words of members and types by which code says that it prepares the process or fills a copy.</summary>
+    /// <summary>The words in member and type names that indicate initialization or cache loading.</summary>
     private static readonly string[] Local = ["init", "seed", "migrat", "cache", "warm", "refresh", "load"];
 
-    /// <summary>Names by which Entity Framework Core asks the database.</summary>
+    /// <summary>The Entity Framework Core methods that execute a query.</summary>
     private static readonly string[] Asking =
     [
         "Find",
@@ -76,7 +76,7 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
             .With("dependencyKind", "lock");
     }
 
-    /// <summary>One semaphore for the whole process that lets one through at a time.</summary>
+    /// <summary>Returns true if the semaphore is shared by the whole process and has an initial count of one.</summary>
     private static bool IsOneForAll(IFieldSymbol gate, FactContext context, CancellationToken cancellationToken) =>
         SourceBodies.BodiesInCompilation(context).Initializer(gate, cancellationToken)?.Core()
             is IObjectCreationOperation creation
@@ -89,7 +89,7 @@ internal sealed class Spof4010Semaphores() : OperationRule(Spof4010.Rule)
             )
         );
 
-    /// <summary>What is saved behind the wait, after the database was asked: here, or in what is called from here.</summary>
+    /// <summary>Returns a <c>SaveChanges</c> call that follows the wait and a query, in this method or its callees.</summary>
     private static IInvocationOperation? Change(
         IInvocationOperation wait,
         FactContext context,

@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF4011: a server writes what it must find again next to its own program. The disk of a container goes with the container, and another
-/// replica has another disk.
+/// SPOF4011: Reports a server that writes durable data to its application folder. A container's disk is lost with the container,
+/// and each replica has its own disk.
 /// </summary>
 internal sealed class Spof4011() : OperationRule(Rule)
 {
@@ -17,7 +17,7 @@ internal sealed class Spof4011() : OperationRule(Rule)
         "Files in the application's folder are stored on the disk of one machine or container. Store them in blob storage, in a database or on a shared volume."
     );
 
-    /// <summary>Names that show that files matter later: they are read again, served, or uploaded by users.</summary>
+    /// <summary>The names that indicate that files are needed later: they are read again, served or uploaded by users.</summary>
     private static readonly string[] Readers =
     [
         "ReadAllText",
@@ -78,20 +78,24 @@ internal sealed class Spof4011() : OperationRule(Rule)
             ),
             _ => default,
         };
-        return
-            path is not null
-            && Spof4011Paths.Root(path, context, cancellationToken) is { } root
-            && !DevelopmentOnly.Covers(operation)
-            && !IsScratchFile(operation, path, context)
-            && CodePhase.GetPhase(operation, context, cancellationToken) != UsePhase.Startup
-            && CallSearch.Mentions(context, cancellationToken, Readers)
-            ? Finding(operation.NameLocation(), Fix, name, root)
-                .With("dependencyKind", "localDisk")
-                .WithSeveralInstances(
-                    "each sees only its own files",
-                    path: Spof4011Paths.GetRelativePath(path, context, cancellationToken)
-                )
-            : null;
+        if (
+            path is null
+            || Spof4011Paths.Root(path, context, cancellationToken) is not { } root
+            || DevelopmentOnly.Covers(operation)
+            || IsScratchFile(operation, path, context)
+            || CodePhase.GetPhase(operation, context, cancellationToken) == UsePhase.Startup
+            || !CallSearch.Mentions(context, cancellationToken, Readers)
+        )
+        {
+            return null;
+        }
+
+        return Finding(operation.NameLocation(), Fix, name, root)
+            .With("dependencyKind", "localDisk")
+            .WithSeveralInstances(
+                "each sees only its own files",
+                path: Spof4011Paths.GetRelativePath(path, context, cancellationToken)
+            );
     }
 
     /// <summary>Returns true if the file is deleted on close, or later in the same function.</summary>
@@ -109,7 +113,7 @@ internal sealed class Spof4011() : OperationRule(Rule)
                 )
         );
 
-    /// <summary>True when the mode makes or changes a file.</summary>
+    /// <summary>Returns true if the mode and access of the stream create or modify a file.</summary>
     private static bool Writes(IObjectCreationOperation stream) =>
         stream.Arguments.Argument("mode") is { ConstantValue: { HasValue: true, Value: int mode } }
         && (FileMode)mode

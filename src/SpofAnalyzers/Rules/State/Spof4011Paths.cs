@@ -1,9 +1,9 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Tells paths below the program's own folder from all others.</summary>
+/// <summary>Recognizes paths under the application's own folder.</summary>
 internal static class Spof4011Paths
 {
-    /// <summary>Words of folders and files that may be lost.</summary>
+    /// <summary>The words that identify temporary files and folders, which are safe to lose.</summary>
     private static readonly string[] Passing =
     [
         "temp",
@@ -22,10 +22,10 @@ internal static class Spof4011Paths
         "healthy",
     ];
 
-    /// <summary>Folders that are named for what is kept.</summary>
+    /// <summary>The names of the folders that conventionally hold durable data.</summary>
     private static readonly string[] Kept = ["uploads", "upload", "App_Data", "wwwroot"];
 
-    /// <summary>The root of the path in words, when it is the program's own folder; null for other, configured and passing places.</summary>
+    /// <summary>Describes the root of a path under the application's folder. Returns null for other or temporary paths.</summary>
     public static string? Root(IOperation path, FactContext context, CancellationToken cancellationToken)
     {
         if (ValueFlow.SplitPath(path, context, cancellationToken) is not [_, ..] parts || parts.Any(IsPassing))
@@ -46,7 +46,9 @@ internal static class Spof4011Paths
         };
     }
 
-    /// <summary>Returns the constant start of a path, relative to the application's folder. It is empty if no part is constant.</summary>
+    /// <summary>
+    /// Returns the constant start of a path, relative to the application's folder. It is empty if no part is constant.
+    /// </summary>
     public static string GetRelativePath(IOperation path, FactContext context, CancellationToken cancellationToken)
     {
         var folders = ValueFlow

@@ -2,14 +2,26 @@ using SpofAnalyzers.Connections;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Hands the connection strings that one compilation knows to the judgement of a rule, and leaves those of a deployment to the tool.</summary>
+/// <summary>
+/// Evaluates a rule against the connection strings that are known in a compilation. Connection strings that a deployment supplies
+/// are left to the <c>spof</c> tool.
+/// </summary>
 internal static class ConnectionTexts
 {
-    public static ConnectionDriver DriverOf(Server server) =>
-        server == Server.SqlServer ? ConnectionDriver.SqlClient
-        : server == Server.PostgreSql ? ConnectionDriver.Npgsql
-        : server == Server.MySql ? ConnectionDriver.MySqlConnector
-        : ConnectionDriver.Other;
+    public static ConnectionDriver DriverOf(Server server)
+    {
+        if (server == Server.SqlServer)
+        {
+            return ConnectionDriver.SqlClient;
+        }
+
+        if (server == Server.PostgreSql)
+        {
+            return ConnectionDriver.Npgsql;
+        }
+
+        return server == Server.MySql ? ConnectionDriver.MySqlConnector : ConnectionDriver.Other;
+    }
 
     public static ConnectionUse UseOf(
         ConnectionDriver driver,
@@ -19,7 +31,13 @@ internal static class ConnectionTexts
         FactContext context
     ) => new(driver, name, address.Key, options, ConnectionValues.ExemptHosts(context));
 
-    /// <summary>The worst that the rule says of a known text, with each file that shows the same. Null where it says nothing, and no deployment can give another text.</summary>
+    /// <summary>
+    /// Returns the most severe finding for the known connection strings, with each file that has the same problem.
+    /// </summary>
+    /// <returns>
+    /// If no known connection string has a problem: an unresolved finding if a deployment can override the value; otherwise,
+    /// null.
+    /// </returns>
     public static RuleFinding? Judge(
         DiagnosticDescriptor rule,
         Location at,

@@ -7,10 +7,13 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal abstract class OneEndpointRule(DiagnosticDescriptor descriptor) : OperationRule(descriptor)
 {
-    /// <summary>What it is that the client needs: the <c>dependencyKind</c> of the finding.</summary>
+    /// <summary>Gets the value of the <c>dependencyKind</c> property of the findings.</summary>
     protected abstract string DependencyKind { get; }
 
-    /// <summary>The one member that the client is told; null when that is unknown, several, or no machine as far as its name shows.</summary>
+    /// <summary>
+    /// Returns the only cluster member in a server list. Returns null if the list is unknown, has several entries, is ignored, or
+    /// has a host that does not look like a single machine.
+    /// </summary>
     protected static OneOfList? Read(
         IOperation value,
         ConnectionProvider provider,
@@ -23,11 +26,14 @@ internal abstract class OneEndpointRule(DiagnosticDescriptor descriptor) : Opera
             ? one
             : null;
 
-    /// <param name="at">The call, creation or assignment that tells the client.</param>
-    /// <param name="one">What it is told.</param>
-    /// <param name="fix">What to do.</param>
-    /// <param name="client">The client, for the message.</param>
-    /// <param name="remedy">What to do, for the message.</param>
+    /// <summary>
+    /// Creates the finding for a client with one endpoint. Returns null without an endpoint or in development code.
+    /// </summary>
+    /// <param name="at">The call, object creation or assignment that configures the client.</param>
+    /// <param name="one">The only configured endpoint, or null.</param>
+    /// <param name="fix">The text of the suggested fix.</param>
+    /// <param name="client">The client name for the message.</param>
+    /// <param name="remedy">The short form of the fix for the message.</param>
     protected RuleFinding? Knows(IOperation at, OneOfList? one, string fix, string client, string remedy) =>
         one is null || DevelopmentOnly.Covers(at)
             ? null

@@ -4,8 +4,9 @@ using SpofAnalyzers.Facts;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2001: a relational connection string that is known in full names one machine and uses no failover of its driver. Names that
-/// may stand for several machines (service names, managed services) are left to the tool, which sees the infrastructure.
+/// SPOF2001: Reports a fully known relational connection string that names one machine and uses no driver failover. Names that
+/// may resolve to several machines, such as service names and managed services, are left to the <c>spof</c> tool, which reads the
+/// infrastructure.
 /// </summary>
 internal sealed class Spof2001() : FactRule(Rule)
 {
@@ -17,7 +18,7 @@ internal sealed class Spof2001() : FactRule(Rule)
         "With one host and no failover setting in the connection string, every request that needs the database fails while that host is unavailable."
     );
 
-    /// <summary>Assemblies of the drivers; EF Core comes with one of them.</summary>
+    /// <summary>The assemblies of the database drivers. An EF Core provider references one of them.</summary>
     private static readonly string[] Drivers =
     [
         "Microsoft.Data.SqlClient",
@@ -43,8 +44,8 @@ internal sealed class Spof2001() : FactRule(Rule)
             : [];
 
     /// <summary>
-    /// True for a connection string of one machine that code of the project names: the rule reports it where the connection is made, so no other
-    /// rule needs to say it at the value.
+    /// Returns true if a configuration value is a single-machine connection string that the project's code refers to. This rule
+    /// reports it where the connection is created, so other rules do not need to report the value.
     /// </summary>
     public static bool Speaks(string key, string value, FactContext context)
     {
@@ -60,7 +61,7 @@ internal sealed class Spof2001() : FactRule(Rule)
             && context.Compilation.SyntaxTrees.Any(Names);
     }
 
-    /// <summary>What the rule says about one connection; null when it is not known, not a single machine, or not to be reported.</summary>
+    /// <summary>Returns the finding for a connection, or null if it is unknown, has failover or is excluded.</summary>
     private static RuleFinding? JudgeConnection(ConnectionFact fact, FactContext context)
     {
         if (

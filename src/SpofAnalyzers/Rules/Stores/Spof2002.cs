@@ -3,8 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2002: failover settings that the driver rejects together. Nothing complains until the connection is made, so the redundancy that was
-/// meant becomes the outage; an incomplete host list becomes one when the primary is lost.
+/// SPOF2002: Reports failover settings that the driver rejects in combination. The error appears only when the connection is
+/// opened, or, for an incomplete host list, when the primary fails.
 /// </summary>
 internal sealed class Spof2002() : OperationRule(Rule)
 {
@@ -78,7 +78,10 @@ internal sealed class Spof2002() : OperationRule(Rule)
         return ConnectionTexts.Judge(Rule, fact.Location, use, fact.Address, context)?.With("clientName", fact.Name);
     }
 
-    /// <summary>True where no builder of Npgsql is told a role, and none both a text and hosts: then either is all that counts.</summary>
+    /// <summary>
+    /// Returns true if no Npgsql builder sets the target session attributes, and none combines a connection string with a
+    /// <c>Host</c>. The connection string or the host list alone then determines the connection.
+    /// </summary>
     private static bool LeavesRoleOpen(FactContext context, CancellationToken cancellationToken) =>
         !CallSearch.Mentions(context, cancellationToken, "TargetSessionAttributes")
         && !CallSearch.Says("Session", context, cancellationToken)
@@ -92,15 +95,23 @@ internal sealed class Spof2002() : OperationRule(Rule)
 
     private static ConnectionDriver DriverOf(IOperation operation, ConnectionFact fact)
     {
-        var made = (operation as IObjectCreationOperation)?.Type;
-        return made?.IsInNamespace("System") == true ? ConnectionDriver.OldSqlClient
-            : operation is IInvocationOperation { TargetMethod.Name: "UseMySQL" } || made?.IsInNamespace("MySql") == true
-                ? ConnectionDriver.MySqlData
-            : fact.Server == Server.Redis ? ConnectionDriver.Redis
-            : ConnectionTexts.DriverOf(fact.Server);
+        var createdType = (operation as IObjectCreationOperation)?.Type;
+        if (createdType?.IsInNamespace("System") == true)
+        {
+            return ConnectionDriver.OldSqlClient;
+        }
+
+        if (operation is IInvocationOperation { TargetMethod.Name: "UseMySQL" } || createdType?.IsInNamespace("MySql") == true)
+        {
+            return ConnectionDriver.MySqlData;
+        }
+
+        return fact.Server == Server.Redis ? ConnectionDriver.Redis : ConnectionTexts.DriverOf(fact.Server);
     }
 
-    /// <summary>True when code next to the text sets the host or the role too, so that the text is not the whole.</summary>
+    /// <summary>
+    /// Returns true if code also sets the host or the session attributes, so the connection string is incomplete.
+    /// </summary>
     private static bool IsSetFurther(IOperation operation) =>
         operation.AssignmentsTo("Host").Any()
         || operation.AssignmentsTo("TargetSessionAttributes").Any()
@@ -110,7 +121,9 @@ internal sealed class Spof2002() : OperationRule(Rule)
             && (settings["Host"] ?? settings["TargetSessionAttributes"] ?? settings["ConnectionString"]) is not null
         );
 
-    /// <summary>Only what the initializer itself sets: settings of two branches do not meet.</summary>
+    /// <summary>
+    /// Reports conflicts within the object initializer only, because later assignments may be in separate branches.
+    /// </summary>
     private RuleFinding? OfCosmos(IObjectCreationOperation creation, FactContext context)
     {
         if (
@@ -132,12 +145,16 @@ internal sealed class Spof2002() : OperationRule(Rule)
             .ToList();
         var hasRegion = set.Contains("ApplicationRegion");
         var hasPreferred = set.Contains("ApplicationPreferredRegions");
-        var losing =
-            (hasRegion || hasPreferred) && set.Contains("LimitToEndpoint") && IsConstantTrue(creation, "LimitToEndpoint")
-                ? "LimitToEndpoint"
-            : hasRegion && hasPreferred ? "ApplicationRegion"
-            : null;
-        if (losing is null)
+        string losing;
+        if ((hasRegion || hasPreferred) && set.Contains("LimitToEndpoint") && IsConstantTrue(creation, "LimitToEndpoint"))
+        {
+            losing = "LimitToEndpoint";
+        }
+        else if (hasRegion && hasPreferred)
+        {
+            losing = "ApplicationRegion";
+        }
+        else
         {
             return null;
         }
@@ -156,7 +173,10 @@ internal sealed class Spof2002() : OperationRule(Rule)
     private static bool IsConstantTrue(IObjectCreationOperation creation, string property) =>
         ObjectSettings.SettingsOfObject(creation).IsConstant(property, true);
 
-    /// <summary>Whether the program writes, and whether it asks for one connection string at most. By names: nothing is bound.</summary>
+    /// <summary>
+    /// Determines whether the application writes to a database and whether it reads at most one connection string. It matches
+    /// names only and binds no code.
+    /// </summary>
     private sealed class ProgramUse
     {
         private static readonly string[] Writing = ["SaveChanges", "SaveChangesAsync", "ExecuteNonQuery", "ExecuteNonQueryAsync"];

@@ -4,18 +4,21 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2003: without a retrying execution strategy a context fails with the first transient fault, such as the seconds in which a database
-/// fails over, so that a standby does not help the requests of that moment.
+/// SPOF2003: Reports an EF Core context without a retrying execution strategy. Queries fail on the first transient fault, such as
+/// the seconds that a failover takes, so a standby does not help the requests during that time.
 /// </summary>
 internal sealed class Spof2003() : OperationRule(Rule)
 {
-    /// <summary>Property of diagnostics in code with transactions of its own, which a retrying strategy refuses.</summary>
+    /// <summary>The diagnostic property that is set if the code starts transactions, which a retrying strategy rejects.</summary>
     public const string Transactions = "transactions";
 
-    /// <summary>Property with the number of the error that the strategy must be told to repeat; none where it repeats a lost connection by itself.</summary>
+    /// <summary>
+    /// The diagnostic property with the error number to add to the strategy. It is not set if the strategy already retries a lost
+    /// connection.
+    /// </summary>
     public const string ErrorNumber = "errorNumber";
 
-    /// <summary>Property of diagnostics whose connection string lists several hosts, so that only a derived strategy retries.</summary>
+    /// <summary>The diagnostic property that is set for a host list, which only a derived strategy retries.</summary>
     public const string HostList = "hostList";
 
     private const string TransactionAdvice = "Explicit transactions must then run inside 'CreateExecutionStrategy().Execute'.";
@@ -39,7 +42,9 @@ internal sealed class Spof2003() : OperationRule(Rule)
 
     private static readonly string[] RetriesSetElsewhere = ["EnableRetryOnFailureByDefault", "IExecutionStrategyFactory"];
 
-    /// <summary>What shows that the program runs on Windows, where a lost connection has a number that EF Core knows.</summary>
+    /// <summary>
+    /// The methods that indicate Windows hosting, where EF Core recognizes the error number of a lost connection.
+    /// </summary>
     private static readonly string[] WindowsHosting = ["UseWindowsService", "AddWindowsService", "UseIIS", "UseIISIntegration"];
 
     public override IReadOnlyList<string> Calls => ["AddSqlServer", "AddNpgsql"];
@@ -75,23 +80,41 @@ internal sealed class Spof2003() : OperationRule(Rule)
             : finding;
     }
 
-    /// <summary>The options of a call into a missing package cannot be followed, so it is reported only if no code sets a strategy.</summary>
+    /// <summary>
+    /// Reports a call into a missing package only if no code sets a strategy, as its options cannot be analyzed.
+    /// </summary>
     private RuleFinding? AnalyzeUnboundCall(
         IOperation operation,
         string? name,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        operation.Syntax
-            is InvocationExpressionSyntax { ArgumentList.Arguments: [{ Expression: not LambdaExpressionSyntax }, ..] } call
-        && TreeNames.NameOf(call) is { } method
-        && NameMatch.MatchInContext(context, cancellationToken) is { } match
-        && context.Options.Models.ContextProviders.Contains(method)
-        && context.Options.Models.MethodsNamed(method)[0] is var api
-        && match.Names(api.Library.Packages, api.Library.Namespaces, call)
-        && !NamesInCode.NamesInCompilation(context).MentionsAny(Spof2003Strategy.StrategyMethods, cancellationToken)
-            ? ReportMissingRetry(operation, name, api.Server, [], context, cancellationToken)
-            : null;
+    )
+    {
+        if (
+            operation.Syntax
+                is not InvocationExpressionSyntax
+                {
+                    ArgumentList.Arguments: [{ Expression: not LambdaExpressionSyntax }, ..]
+                } call
+            || TreeNames.NameOf(call) is not { } method
+            || NameMatch.MatchInContext(context, cancellationToken) is not { } match
+            || !context.Options.Models.ContextProviders.Contains(method)
+        )
+        {
+            return null;
+        }
+
+        var api = context.Options.Models.MethodsNamed(method)[0];
+        if (
+            !match.Names(api.Library.Packages, api.Library.Namespaces, call)
+            || NamesInCode.NamesInCompilation(context).MentionsAny(Spof2003Strategy.StrategyMethods, cancellationToken)
+        )
+        {
+            return null;
+        }
+
+        return ReportMissingRetry(operation, name, api.Server, [], context, cancellationToken);
+    }
 
     private RuleFinding? AnalyzeCall(
         IInvocationOperation call,
@@ -134,7 +157,9 @@ internal sealed class Spof2003() : OperationRule(Rule)
         return isMinor ? finding?.AsInfo() : finding;
     }
 
-    /// <summary>Returns true for the database of a new project, and for a server on this machine that no setting can replace.</summary>
+    /// <summary>
+    /// Returns true for a project template's default database, and for a hard-coded server on the local machine.
+    /// </summary>
     private static bool HasNoFailover(string text, AddressFact address, Server server) =>
         DatabaseFile.IsTemplateDefault(text)
         || (
@@ -142,7 +167,10 @@ internal sealed class Spof2003() : OperationRule(Rule)
             && EndpointParser.Parse(text, server.Text).Endpoints.All(e => SingleHost.IsLocal(e.Host))
         );
 
-    /// <summary>Npgsql does not consider "no suitable host" transient (versions 8.0.11 to 10.0.3).</summary>
+    /// <summary>
+    /// Reports an Npgsql host list without a custom strategy. Npgsql does not consider "no suitable host" transient (versions
+    /// 8.0.11 to 10.0.3).
+    /// </summary>
     private RuleFinding ReportHostList(IInvocationOperation call, string? name, Server server) =>
         Finding(
                 call.NameLocation(),
@@ -155,7 +183,10 @@ internal sealed class Spof2003() : OperationRule(Rule)
             )
             .With(HostList, "true");
 
-    /// <summary>A strategy that omits only the error of a lost connection is information, because it retries most failovers.</summary>
+    /// <summary>
+    /// Reports a context that does not retry. If its strategy omits only the error for a lost connection, the finding is
+    /// informational, because most failovers are retried.
+    /// </summary>
     private RuleFinding? ReportMissingRetry(
         IOperation call,
         string? name,
@@ -189,12 +220,15 @@ internal sealed class Spof2003() : OperationRule(Rule)
                 .With(ErrorNumber, number);
     }
 
-    /// <summary>A connection that is passed belongs to someone else, and a context without one is completed elsewhere.</summary>
+    /// <summary>
+    /// Returns true if the call passes a connection string or a data source. Otherwise the connection is created or configured
+    /// elsewhere.
+    /// </summary>
     public static bool HasAddress(IInvocationOperation call) =>
         (call.Arguments.Argument("connectionString") ?? call.Arguments.Argument("dataSource"))
             is { ConstantValue: not { HasValue: true, Value: null } };
 
-    /// <summary>A program that migrates and ends is started again when it fails.</summary>
+    /// <summary>Returns true for a migration tool, which needs no retries because it is restarted when it fails.</summary>
     private static bool IsMigrator(FactContext context) =>
         context.Compilation.AssemblyName is { } name
         && (

@@ -2,12 +2,15 @@ using SpofAnalyzers.Connections;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Reads the provider options of a context.</summary>
+/// <summary>Finds the execution strategy in the provider options of an EF Core context.</summary>
 internal static class Spof2003Strategy
 {
     public static string[] StrategyMethods { get; } = ["EnableRetryOnFailure", "ExecutionStrategy"];
 
-    /// <summary>The calls that enable retries or set a strategy, in the options or in helpers of the project; null among them stands for code that cannot be seen.</summary>
+    /// <summary>
+    /// Returns the calls that enable retries or set a strategy, in the provider options or in helpers that they call.
+    /// </summary>
+    /// <returns>The calls, or a single null element if some of the code is not available.</returns>
     public static IEnumerable<IInvocationOperation?> CallsForRetries(
         IInvocationOperation call,
         FactContext context,
@@ -62,7 +65,9 @@ internal static class Spof2003Strategy
 
     private static bool SetsStrategy(IInvocationOperation call) => StrategyMethods.Contains(call.TargetMethod.Name);
 
-    /// <summary>The argument for the options of the provider, not for those of the context; null when it is left out.</summary>
+    /// <summary>
+    /// Returns the delegate that configures the provider options (not the context options), or null if omitted.
+    /// </summary>
     private static IOperation? OptionsOf(IInvocationOperation call)
     {
         foreach (var argument in call.Arguments)
@@ -81,7 +86,7 @@ internal static class Spof2003Strategy
         return null;
     }
 
-    /// <summary>A method that is given the options and belongs neither to EF Core nor to a provider.</summary>
+    /// <summary>Returns true if the call passes the provider options to a method outside EF Core and its providers.</summary>
     private static bool IsHelper(IInvocationOperation call) =>
         !SetsStrategy(call)
         && call.Arguments.Select(a => a.Value).Prepend(call.Receiver()).Any(v => IsProviderOptions(v?.Core().Type))

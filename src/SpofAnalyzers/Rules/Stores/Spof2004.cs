@@ -3,8 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2004: a context that retries refuses transactions that are begun by hand, because it could not repeat them. The guard against a
-/// failover so turns into an exception at every call.
+/// SPOF2004: Reports an explicit transaction outside the execution strategy of a context that retries. The strategy cannot retry
+/// such a transaction and rejects it, so every call throws.
 /// </summary>
 internal sealed class Spof2004() : OperationRule(Rule)
 {

@@ -3,8 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2005: a database file lives on the disk of one machine. Whoever needs its data waits for that disk, and a second instance elsewhere
-/// starts without them.
+/// SPOF2005: Reports a server that stores data in a database file. The file is on the disk of one machine, so the data is
+/// unavailable when that machine fails, and instances on other machines do not see it.
 /// </summary>
 internal sealed class Spof2005() : OperationRule(Rule)
 {
@@ -47,17 +47,13 @@ internal sealed class Spof2005() : OperationRule(Rule)
         }
 
         var name = contextType?.Name ?? ConnectionNames.NameOfConnection(operation, Server.SqlServer, address);
-        var use = ConnectionTexts.UseOf(
-            isEmbedded ? ConnectionDriver.Embedded : ConnectionDriver.SqlClient,
-            name == Server.SqlServer.Name ? "The service" : name,
-            address,
-            [],
-            context
-        );
+        var driver = isEmbedded ? ConnectionDriver.Embedded : ConnectionDriver.SqlClient;
+        var displayName = name == Server.SqlServer.Name ? "The service" : name;
+        var use = ConnectionTexts.UseOf(driver, displayName, address, [], context);
         var finding = ConnectionTexts.Judge(Rule, operation.NameLocation(), use, address, context);
         if (isEmbedded && contextType is not null && !ConnectionValues.KnownConnectionStrings(address, context).Any())
         {
-            // The provider proves that the data of a context is local, whatever the connection string is.
+            // An embedded provider always stores the data locally, even if the connection string is unknown.
             finding = Finding(operation.NameLocation(), DatabaseFile.Fix, name, "a local database file")
                 .With("dependencyKind", "database")
                 .With("configKey", address.Key) with
@@ -111,7 +107,7 @@ internal sealed class Spof2005() : OperationRule(Rule)
             .Descendants()
             .Any(mode => mode is IFieldReferenceOperation { Field: { Name: "Memory", ContainingType.Name: "SqliteOpenMode" } });
 
-    /// <summary>One arm of a provider switch: the type, or the top-level program, has another provider.</summary>
+    /// <summary>Returns true if the enclosing type or top-level program also uses another database provider.</summary>
     private static bool IsOneOfSeveral(IOperation operation, LibraryModels models, CancellationToken cancellationToken)
     {
         var tree = operation.Syntax.SyntaxTree;

@@ -3,8 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2006: a database in the memory of the process is lost with it, and every instance has its own. Reported only where the code always
-/// takes it: behind a flag it is a choice for development.
+/// SPOF2006: Reports an in-memory database, which is lost with its process and is not shared between instances. Only
+/// unconditional use is reported, because a conditional one is usually meant for development.
 /// </summary>
 internal sealed class Spof2006() : OperationRule(Rule)
 {
@@ -50,7 +50,7 @@ internal sealed class Spof2006() : OperationRule(Rule)
             .With("clientName", name);
     }
 
-    /// <summary>A context that configures itself and that this program never names: it is there for tests.</summary>
+    /// <summary>Returns true for a self-configuring context that the project never references, and so exists for tests.</summary>
     private static bool IsInUnusedContext(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         operation.EnclosingSymbol()?.ContainingType is { } type
         && type.GetMembers("OnConfiguring").Length > 0
@@ -60,7 +60,7 @@ internal sealed class Spof2006() : OperationRule(Rule)
                 .Any(m => !type.DeclaringSyntaxReferences.Any(r => r.SyntaxTree == tree && r.Span.Contains(m.Span)))
         );
 
-    /// <summary>A text that names no file, or a connection that was created with such a text in sight.</summary>
+    /// <summary>Returns true if the call's connection string, or that of its connection, selects an in-memory database.</summary>
     private static bool IsMemory(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         var text = call.Arguments.Argument("connectionString") ?? TextOf(call.Arguments.Argument("connection"));
@@ -78,7 +78,7 @@ internal sealed class Spof2006() : OperationRule(Rule)
             _ => null,
         };
 
-    /// <summary>Beside another database, SQLite in memory is not the store of record.</summary>
+    /// <summary>Returns true if the project uses another database, so in-memory SQLite is not its primary store.</summary>
     private static bool HasOtherDatabase(FactContext context, CancellationToken cancellationToken)
     {
         var models = context.Options.Models;

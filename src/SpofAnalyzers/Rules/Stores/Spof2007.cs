@@ -3,8 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2007: with a direct connection the MongoDB driver talks to one member of a replica set and never looks for another, so that the loss of
-/// that member stops the service although the set goes on.
+/// SPOF2007: Reports a MongoDB client with a direct connection. The driver then uses one member of a replica set and never
+/// discovers the others, so the service is down when that member fails.
 /// </summary>
 internal sealed class Spof2007() : OperationRule(Rule)
 {
@@ -83,7 +83,7 @@ internal sealed class Spof2007() : OperationRule(Rule)
             return null;
         }
 
-        // A client of a local server, as far as the object shows where it connects.
+        // Skip settings that are known to connect to a local server.
         var settings = target.Instance is IInstanceReferenceOperation ? assignment.Parent?.Parent : target.Instance;
         if (
             settings is not null

@@ -1,14 +1,14 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Finds the connection string of a MongoDB client in a text, a <c>MongoUrl</c> or a <c>MongoClientSettings</c>.</summary>
+/// <summary>Finds the connection string of a MongoDB client in a string, <c>MongoUrl</c> or <c>MongoClientSettings</c>.</summary>
 internal static class Spof2007Address
 {
-    /// <summary>Null when the settings say more than their text, or when it is not in sight.</summary>
+    /// <summary>Returns the address of an argument, or null if it is unknown or the settings override its servers.</summary>
     public static AddressFact? AddressOfArgument(IOperation argument, FactContext context, CancellationToken cancellationToken)
     {
         if (argument.Core().Type?.SpecialType == SpecialType.System_String)
         {
-            // The name of a service is a known address too: a direct connection binds to what stands behind it.
+            // A service name counts as a literal address, because a direct connection binds to one server behind it.
             var address = ValueFlow.ResolveAddress(argument, context, cancellationToken);
             return address is { Source: AddressSource.ServiceDiscovery, Text: not null }
                 ? address with
@@ -28,7 +28,7 @@ internal static class Spof2007Address
             : null;
     }
 
-    /// <summary>Where settings connect, whatever else they set.</summary>
+    /// <summary>Returns the address that a settings object connects to, regardless of its other settings, or null.</summary>
     public static AddressFact? OfSettings(IOperation settings, FactContext context, CancellationToken cancellationToken)
     {
         var known = ObjectSettings.SettingsOfObject(settings);

@@ -4,8 +4,8 @@ using SpofAnalyzers.Resilience;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2008: <c>ConnectionMultiplexer.Connect</c> throws when no server answers, unless it is told to connect later. At the start of a service
-/// that turns the outage of a cache into the outage of everything.
+/// SPOF2008: Reports <c>ConnectionMultiplexer.Connect</c> without <c>abortConnect=false</c>. The call throws if no server
+/// responds, so a cache outage during startup takes down the whole service.
 /// </summary>
 internal sealed class Spof2008() : OperationRule(Rule)
 {
@@ -47,7 +47,7 @@ internal sealed class Spof2008() : OperationRule(Rule)
             && context.Configuration.GetLocalValues(fact.Address.Key!).ToList() is [var local, ..] values
         )
         {
-            // A deployment replaces the host of a developer's setting, and usually keeps its options.
+            // A deployment replaces the host in a development setting, but usually keeps its options.
             var verdict = values.TrueForAll(value => use.Judge(Rule.Id, value, null) is not null)
                 ? use.Judge(Rule.Id, local, null)
                 : null;
@@ -62,17 +62,20 @@ internal sealed class Spof2008() : OperationRule(Rule)
                 };
         }
 
-        return finding is null || fact.Address.Key is not null
-            ? finding
-            : finding with
-            {
-                AdditionalLocations = Editable(call, fact) is { } place
-                    ? ImmutableArray.Create(place)
-                    : ImmutableArray<Location>.Empty,
-            };
+        if (finding is null || fact.Address.Key is not null)
+        {
+            return finding;
+        }
+
+        return finding with
+        {
+            AdditionalLocations = Editable(call, fact) is { } fixLocation
+                ? ImmutableArray.Create(fixLocation)
+                : ImmutableArray<Location>.Empty,
+        };
     }
 
-    /// <summary>The text or the options object that the setting can be added to.</summary>
+    /// <summary>Returns the location of the connection string or options object that a code fix can edit, or null.</summary>
     private static Location? Editable(IInvocationOperation call, ConnectionFact fact)
     {
         if (call.Arguments.FirstOrDefault(a => a.Value.Type?.Name == "ConfigurationOptions") is not { } options)

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>What stops when connecting throws, by the place where the multiplexer is made.</summary>
+/// <summary>Describes the consequence of a failed Redis connection, based on where the multiplexer is created.</summary>
 internal static class Spof2008Start
 {
     private const string NoStart = "the service does not start";
@@ -9,7 +9,9 @@ internal static class Spof2008Start
 
     private const string FirstUse = "everything that uses the multiplexer fails";
 
-    /// <summary>For the message; null where the multiplexer is not made for the whole process, or not at a time that can be told.</summary>
+    /// <summary>
+    /// Returns the message text, or null if the multiplexer is not process-wide or its creation time is unknown.
+    /// </summary>
     public static string? Consequence(IInvocationOperation connect, FactContext context, CancellationToken cancellationToken) =>
         Callers
             .Get(context)
@@ -32,7 +34,7 @@ internal static class Spof2008Start
                 or IMethodSymbol { MethodKind: MethodKind.StaticConstructor }
         )
         {
-            return Kept; // A type whose initialiser threw throws again at every use.
+            return Kept; // A type whose initializer has thrown throws again on every use.
         }
 
         return IsStarted(operation, context, cancellationToken) ? NoStart : null;
@@ -48,7 +50,7 @@ internal static class Spof2008Start
         {
             var receiver when ServiceRegistrations.IsSingleton(receiver) => FirstUse,
 
-            // The other modes do not keep what the factory throws.
+            // Only these Lazy<T> constructors are treated as caching the exception of the factory.
             IObjectCreationOperation
             {
                 Type.Name: "Lazy",

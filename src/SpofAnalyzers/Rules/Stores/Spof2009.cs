@@ -3,7 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2009: a Redis client has the address of one machine, so it cannot discover the other nodes while that machine is down.
+/// SPOF2009: Reports a Redis client that has the address of only one machine. It cannot discover the other nodes while that
+/// machine is down.
 /// </summary>
 internal sealed class Spof2009() : OperationRule(Rule)
 {
@@ -32,21 +33,17 @@ internal sealed class Spof2009() : OperationRule(Rule)
             return null;
         }
 
-        // Hosts are added where the text stands, which may be far from the call.
-        var written = fact.Address.Location;
-        var isApart =
+        // The fix adds hosts to the connection string, so report it there if it is outside the call.
+        var addressLocation = fact.Address.Location;
+        var isOutsideCall =
             fact.Address.Key is null
-            && written.SourceTree == operation.Syntax.SyntaxTree
-            && !operation.Syntax.Span.Contains(written.SourceSpan);
+            && addressLocation.SourceTree == operation.Syntax.SyntaxTree
+            && !operation.Syntax.Span.Contains(addressLocation.SourceSpan);
         var use = ConnectionTexts.UseOf(ConnectionDriver.Other, fact.Name, fact.Address, [], context);
+        var location = isOutsideCall ? addressLocation : fact.Location;
+        var address = isOutsideCall ? fact.Address with { Location = fact.Location } : fact.Address;
         return ConnectionTexts
-            .Judge(
-                Rule,
-                isApart ? written : fact.Location,
-                use,
-                isApart ? fact.Address with { Location = fact.Location } : fact.Address,
-                context
-            )
+            .Judge(Rule, location, use, address, context)
             ?.With("dependencyKind", "cache")
             .With("clientName", fact.Name)
             .WarnIfInSettings();

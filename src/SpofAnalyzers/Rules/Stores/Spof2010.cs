@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF2010: an account with several regions is of no use to a client that was told to stay with one endpoint.</summary>
+/// <summary>SPOF2010: Reports a Cosmos DB client that is limited to one endpoint and so cannot use other regions.</summary>
 internal sealed class Spof2010() : OperationRule(Rule)
 {
     private const string Setting = "LimitToEndpoint";
@@ -22,10 +22,19 @@ internal sealed class Spof2010() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Assemblies => ["Microsoft.Azure.Cosmos.Client", "Microsoft.EntityFrameworkCore.Cosmos"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        IsLimit(operation, context) && !DevelopmentOnly.Covers(operation) && !IsForEmulator(operation, cancellationToken)
-            ? Finding(operation is IInvocationOperation ? operation.NameLocation() : operation.Syntax.GetLocation(), Fix, Setting)
-            : null;
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (!IsLimit(operation, context) || DevelopmentOnly.Covers(operation) || IsForEmulator(operation, cancellationToken))
+        {
+            return null;
+        }
+
+        return Finding(
+            operation is IInvocationOperation ? operation.NameLocation() : operation.Syntax.GetLocation(),
+            Fix,
+            Setting
+        );
+    }
 
     private static bool IsLimit(IOperation operation, FactContext context) =>
         operation switch
@@ -44,8 +53,8 @@ internal sealed class Spof2010() : OperationRule(Rule)
     private static bool IsTrue(IOperation value) => value.Core().ConstantValue is { HasValue: true, Value: true };
 
     /// <summary>
-    /// True where the same member speaks of the emulator or connects to this machine, or the file accepts certificates that nobody signed: the
-    /// emulator has one endpoint, and its options are mostly written apart from its address.
+    /// Returns true if the enclosing member mentions the emulator or the local machine, or the file customizes certificate
+    /// validation. The emulator has only one endpoint, and its options are usually set separately from its address.
     /// </summary>
     private static bool IsForEmulator(IOperation operation, CancellationToken cancellationToken) =>
         operation

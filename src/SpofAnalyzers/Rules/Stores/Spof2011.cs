@@ -1,8 +1,8 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2011: a client of a search engine, graph or wide-column store that knows one node is lost with it, or at least cannot start, although the
-/// rest of the cluster goes on.
+/// SPOF2011: Reports a search, graph or wide-column client that is configured with one node. When that node is down, the client
+/// fails or cannot start, even though the rest of the cluster is up.
 /// </summary>
 internal sealed class Spof2011() : OneEndpointRule(Rule)
 {
@@ -20,7 +20,7 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
         "A client that is configured with one node depends on that node to reach the cluster."
     );
 
-    /// <summary>Pools and settings of search clients; a plain address makes a pool of one.</summary>
+    /// <summary>The pool, settings and client types of search libraries. A plain address creates a single-node pool.</summary>
     private static readonly string[] SearchClients =
     [
         "Elastic.Transport.SingleNodePool",
@@ -124,7 +124,7 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
             _ => type?.Name == "Uri",
         };
 
-    /// <summary>The scheme decides: <c>neo4j://</c> asks the server for the others, <c>bolt://</c> stays with it.</summary>
+    /// <summary>Reports a <c>bolt://</c> address, which stays with one server. <c>neo4j://</c> discovers the others.</summary>
     private RuleFinding? OfGraph(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         call.Arguments.Argument("uri") is { } uri
         && Read(uri, ConnectionProvider.Unknown, context, cancellationToken) is { Endpoint.Scheme: { } scheme } one
@@ -132,7 +132,7 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
             ? Knows(call, one, Fix, "The Neo4j driver", "Use 'neo4j://' instead of 'bolt://' to discover the other members")
             : null;
 
-    /// <summary>What else tells the builder a contact point may stand anywhere in the member.</summary>
+    /// <summary>Reports a single Cassandra contact point, unless the enclosing member adds another one.</summary>
     private RuleFinding? OfContactPoint(IInvocationOperation call, FactContext context, CancellationToken cancellationToken)
     {
         if (
@@ -151,22 +151,28 @@ internal sealed class Spof2011() : OneEndpointRule(Rule)
         return isOnly ? Knows(call, one, Fix, "The Cassandra cluster", "Add more contact points") : null;
     }
 
-    /// <summary>A name without a port may be one of DNS that lists the nodes, unless it carries a number.</summary>
+    /// <summary>
+    /// Reports a single Couchbase node. A host name without a port is skipped unless it is numbered, because it may be a DNS
+    /// record that lists all nodes.
+    /// </summary>
     private RuleFinding? OfCouchbase(
         IOperation operation,
         IOperation? text,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        text is not null
-        && Read(text, ConnectionProvider.Unknown, context, cancellationToken) is { } one
-        && (
-            one.Endpoint.Port is not null
-            || HostClassifier.ParseAddress(one.Host) is not null
-            || HostClassifier.IsNumbered(one.Host)
-        )
-            ? Knows(operation, one, Fix, "The Couchbase cluster", Hosts)
-            : null;
+    )
+    {
+        if (text is null || Read(text, ConnectionProvider.Unknown, context, cancellationToken) is not { } node)
+        {
+            return null;
+        }
+
+        var isSingleMachine =
+            node.Endpoint.Port is not null
+            || HostClassifier.ParseAddress(node.Host) is not null
+            || HostClassifier.IsNumbered(node.Host);
+        return isSingleMachine ? Knows(operation, node, Fix, "The Couchbase cluster", Hosts) : null;
+    }
 
     private static string NameOf(string metadataName) => metadataName.Substring(metadataName.LastIndexOf('.') + 1);
 }

@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF2012: the cluster has several nodes, and the code asks it to keep the data on one of them.</summary>
+/// <summary>SPOF2012: Reports a topic, stream or keyspace that keeps its data on only one node of a cluster.</summary>
 internal sealed class Spof2012() : OperationRule(Rule)
 {
     private const string Stream = "NATS.Client.JetStream.Models.StreamConfig";
@@ -30,7 +30,7 @@ internal sealed class Spof2012() : OperationRule(Rule)
                 ?.With("server", (kept == "topic" ? Server.Kafka : Server.Nats).Name)
                 .With("destination", NameOf(MadeBy(target), context, cancellationToken)),
 
-            // JetStream has no default of the server: a stream that names no number has one copy. That is no decision yet, so it informs.
+            // A JetStream stream has one replica by default. That is not an explicit choice, so the finding is informational.
             IObjectCreationOperation creation
                 when context.Is(creation.Type, Stream)
                     && !CallSearch.Mentions(context, cancellationToken, "NumReplicas")
@@ -65,16 +65,17 @@ internal sealed class Spof2012() : OperationRule(Rule)
 
     private static bool IsOne(IOperation value) => value.Core().ConstantValue is { HasValue: true, Value: (short)1 or 1 or 1L };
 
-    private static string? Kept(IPropertyReferenceOperation target, FactContext context) =>
-        context.Is(target.Property.ContainingType, "Confluent.Kafka.Admin.TopicSpecification")
-            ? AssignsReplicas(target)
-                ? null
-                : "topic"
-            : context.Is(target.Property.ContainingType, Stream)
-                ? "stream"
-                : null;
+    private static string? Kept(IPropertyReferenceOperation target, FactContext context)
+    {
+        if (context.Is(target.Property.ContainingType, "Confluent.Kafka.Admin.TopicSpecification"))
+        {
+            return AssignsReplicas(target) ? null : "topic";
+        }
 
-    /// <summary>Brokers that are named one by one count instead of the factor.</summary>
+        return context.Is(target.Property.ContainingType, Stream) ? "stream" : null;
+    }
+
+    /// <summary>Returns true if the code uses <c>ReplicasAssignments</c>, which overrides the replication factor.</summary>
     private static bool AssignsReplicas(IOperation target) =>
         target.Root().Descendants().Any(o => o is IPropertyReferenceOperation { Property.Name: "ReplicasAssignments" });
 }

@@ -3,8 +3,8 @@ using SpofAnalyzers.Connections;
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2013: a client that is told one broker of a cluster cannot connect while that broker is away, although the others hold the queues and
-/// topics too. NATS, whose address is a list as well, is SPOF1005.
+/// SPOF2013: Reports a client that is configured with one broker of a cluster. It cannot connect while that broker is
+/// unavailable, even though the others also hold the queues and topics. SPOF1005 covers NATS.
 /// </summary>
 internal sealed class Spof2013() : OneEndpointRule(Rule)
 {
@@ -97,7 +97,7 @@ internal sealed class Spof2013() : OneEndpointRule(Rule)
         return null;
     }
 
-    /// <summary>True when the set-up of the host names the nodes of a cluster, or cannot be seen.</summary>
+    /// <summary>Returns true if the host configuration delegate calls <c>UseCluster</c>, or if its body is unavailable.</summary>
     private static bool NamesNodes(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         call.Arguments.Any(a =>
             a.ArgumentKind != ArgumentKind.DefaultValue

@@ -1,14 +1,14 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2014: a broker's node is replaced now and then. A client that does not connect again stays deaf from then on, although the broker is
-/// back within seconds.
+/// SPOF2014: Reports a broker client whose connection recovery is disabled. Broker nodes are replaced routinely, and such a
+/// client stays disconnected even if the broker is back within seconds.
 /// </summary>
 internal sealed class Spof2014() : OperationRule(Rule)
 {
     private const string Fix = "Remove the setting. The client then reconnects automatically.";
 
-    /// <summary>What code uses that connects again by itself, or registers its consumers anew.</summary>
+    /// <summary>The names that indicate that the code reconnects or registers its consumers again on its own.</summary>
     private static readonly string[] OwnRecovery =
     [
         "ConnectionShutdown",
@@ -39,17 +39,25 @@ internal sealed class Spof2014() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Assemblies => ["RabbitMQ.Client", "NATS.Client.Core"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation is ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
-        && Loss(target.Property, value.Core().ConstantValue, context) is { } loss
-        && !DevelopmentOnly.Covers(operation)
-        && !OwnRecovery.Any(n => NameMentions.MentionsOfName(n, operation.Syntax.SyntaxTree, cancellationToken).Any())
-        && !OpeningFiles(operation.Syntax.SyntaxTree, context, cancellationToken)
-            .Any(t => IsOpenedForOneTask(t, cancellationToken))
-            ? Finding(operation.Syntax.GetLocation(), Fix, target.Property.Name, loss)
-            : null;
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            operation is not ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
+            || Loss(target.Property, value.Core().ConstantValue, context) is not { } consequence
+            || DevelopmentOnly.Covers(operation)
+        )
+        {
+            return null;
+        }
 
-    /// <summary>The file of the setting where it opens connections itself; else those of the program that do, to which the settings are handed.</summary>
+        var tree = operation.Syntax.SyntaxTree;
+        var reconnectsManually =
+            OwnRecovery.Any(n => NameMentions.MentionsOfName(n, tree, cancellationToken).Any())
+            || OpeningFiles(tree, context, cancellationToken).Any(t => IsOpenedForOneTask(t, cancellationToken));
+        return reconnectsManually ? null : Finding(operation.Syntax.GetLocation(), Fix, target.Property.Name, consequence);
+    }
+
+    /// <summary>Returns the file with the setting if it opens connections; otherwise, all files that open connections.</summary>
     private static IEnumerable<SyntaxTree> OpeningFiles(
         SyntaxTree own,
         FactContext context,
@@ -60,7 +68,7 @@ internal sealed class Spof2014() : OperationRule(Rule)
         Opening.Any(TreeSummary.SummaryOfFile(tree, cancellationToken).MayMention)
         && Opening.SelectMany(TreeNames.NamesInFile(tree, cancellationToken).Calls).Any();
 
-    /// <summary>True where the file opens connections in a loop, or for one task that closes them: each task connects anew.</summary>
+    /// <summary>Returns true if the file opens a new connection for each task, either in a loop or in a using scope.</summary>
     private static bool IsOpenedForOneTask(SyntaxTree tree, CancellationToken cancellationToken) =>
         Opening
             .SelectMany(TreeNames.NamesInFile(tree, cancellationToken).Calls)
@@ -74,7 +82,10 @@ internal sealed class Spof2014() : OperationRule(Rule)
                     || (isClosed && call.FirstAncestorOrSelf<MemberDeclarationSyntax>()?.DescendantNodes().Any(IsLoop) == false);
             });
 
-    /// <summary>A loop that hands back the first connection it gets is left for good, unless its method is itself called in a loop.</summary>
+    /// <summary>
+    /// Returns true if the loop returns the first connection that succeeds and its method is not itself called in a loop. Such a
+    /// loop does not reconnect later.
+    /// </summary>
     private static bool IsTriedAtStart(
         SyntaxNode call,
         IReadOnlyCollection<SyntaxNode> around,

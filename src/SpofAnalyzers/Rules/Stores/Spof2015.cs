@@ -1,15 +1,16 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2015: a classic queue lives on one node of the cluster, however many nodes there are, and one that is not durable not even over a restart
-/// of it. A durable queue is information, because the default queue type of the broker can replicate it.
+/// SPOF2015: Reports a RabbitMQ queue that is not durable or not replicated. A classic queue is stored on one node, and a
+/// non-durable one does not survive a restart of that node. For a durable queue the finding is informational, because the
+/// broker's default queue type may replicate it.
 /// </summary>
 internal sealed class Spof2015() : OperationRule(Rule)
 {
     private const string Fix =
         "Declare a durable quorum queue. Set the argument 'x-queue-type' to 'quorum'. The type of an existing queue cannot be changed in place.";
 
-    /// <summary>Words of names of queues that hold nothing that must survive.</summary>
+    /// <summary>The words that identify queues whose messages do not need to survive a failure.</summary>
     private static readonly string[] Aside =
     [
         "reply",
@@ -71,7 +72,7 @@ internal sealed class Spof2015() : OperationRule(Rule)
             return null;
         }
 
-        // The default type of a broker holds for durable queues only.
+        // The broker's default queue type applies only to durable queues.
         var isTransient = Flag(call, "durable") == false;
         var finding = Finding(call.NameLocation(), Fix, queue, state, loss!)
             .With("dependencyKind", "queue")
@@ -81,7 +82,9 @@ internal sealed class Spof2015() : OperationRule(Rule)
         return isTransient ? finding : finding.AsInfo();
     }
 
-    /// <summary>Returns the constant name of the queue, or the key of the setting that names a queue that is not durable.</summary>
+    /// <summary>
+    /// Returns the constant name of the queue, or the key of the setting that names a queue that is not durable.
+    /// </summary>
     private static string? FindQueueName(IInvocationOperation call, FactContext context, CancellationToken cancellationToken) =>
         call.Arguments.Argument("queue") switch
         {
@@ -90,14 +93,17 @@ internal sealed class Spof2015() : OperationRule(Rule)
             _ => null,
         };
 
-    /// <summary>The constant that the call gives or leaves to the default; null for one that is not known.</summary>
+    /// <summary>Returns the constant or default value of a Boolean argument, or null if it is unknown.</summary>
     private static bool? Flag(IInvocationOperation call, string parameter) =>
         call.Arguments.FirstOrDefault(a => a.Parameter?.Name == parameter)?.Value.ConstantValue
             is { HasValue: true, Value: bool flag }
             ? flag
             : null;
 
-    /// <summary>True where the arguments are in sight and choose no type; any mention of one in the file may belong to them.</summary>
+    /// <summary>
+    /// Returns true if the queue arguments are known and select no queue type. Any nearby mention of a queue type is assumed to
+    /// belong to them.
+    /// </summary>
     private static bool IsClassic(IInvocationOperation call, CancellationToken cancellationToken)
     {
         var arguments = call.Arguments.Argument("arguments")?.Core();

@@ -1,6 +1,9 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF2016: a message that only the leader of the partition has is lost with it, although the topic is replicated and the producer was told that all is well.</summary>
+/// <summary>
+/// SPOF2016: Reports a Kafka producer that does not wait for replicas. A message that only the partition leader has is lost with
+/// that broker, even though the topic is replicated and the send succeeded.
+/// </summary>
 internal sealed class Spof2016() : OperationRule(Rule)
 {
     private const string Fix = "Remove the setting. The default waits for all in-sync replicas.";
@@ -17,21 +20,25 @@ internal sealed class Spof2016() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Assemblies => ["Confluent.Kafka"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation is ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
-        && context.Is(target.Property.ContainingType, "Confluent.Kafka.ClientConfig")
-        && value.Core() is IFieldReferenceOperation { Field: { Name: "None" or "Leader", ContainingType.Name: "Acks" } field }
-        && !DevelopmentOnly.Covers(operation)
-        && !IsExpendable(operation)
-            ? Finding(
-                value.Syntax.GetLocation(),
-                Fix,
-                field.Name,
-                field.Name == "None" ? "it is written to the network" : "one broker has it"
-            )
-            : null;
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            operation is not ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target, Value: var value }
+            || !context.Is(target.Property.ContainingType, "Confluent.Kafka.ClientConfig")
+            || value.Core()
+                is not IFieldReferenceOperation { Field: { Name: "None" or "Leader", ContainingType.Name: "Acks" } field }
+            || DevelopmentOnly.Covers(operation)
+            || IsExpendable(operation)
+        )
+        {
+            return null;
+        }
 
-    /// <summary>True where the type, the member or the variable around it is named for what may get lost.</summary>
+        var sentCondition = field.Name == "None" ? "it is written to the network" : "one broker has it";
+        return Finding(value.Syntax.GetLocation(), Fix, field.Name, sentCondition);
+    }
+
+    /// <summary>Returns true if the name of an enclosing type, member or variable indicates data that is safe to lose.</summary>
     private static bool IsExpendable(IOperation operation) =>
         operation
             .Syntax.Ancestors()

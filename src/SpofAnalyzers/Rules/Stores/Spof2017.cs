@@ -1,14 +1,16 @@
 namespace SpofAnalyzers.Rules;
 
 /// <summary>
-/// SPOF2017: such a transport keeps messages in the process or in files beside it. They are lost with the process, and no second instance can
-/// take them over.
+/// SPOF2017: Reports a message transport that keeps messages in process memory or in local files. They are lost with the
+/// instance, and no other instance can process them.
 /// </summary>
 internal sealed class Spof2017() : OperationRule(Rule)
 {
     private const string Fix = "Use a broker or database transport in production. Keep this transport for development and tests.";
 
-    /// <summary>A transport or a rider of MassTransit beside which the memory only serves the process itself.</summary>
+    /// <summary>
+    /// The MassTransit methods that add a broker transport or rider. With one, the in-memory bus is only local.
+    /// </summary>
     private static readonly string[] RealTransports =
     [
         "UsingRabbitMq",
@@ -46,40 +48,52 @@ internal sealed class Spof2017() : OperationRule(Rule)
 
     public override IReadOnlyList<string> Assemblies => ["MassTransit", "NServiceBus.Core", "DotNetCore.CAP"];
 
-    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        operation is IInvocationOperation call
-        && Transport(call) is { } transport
-        && !DevelopmentOnly.Covers(call)
-        && !RegistrationBranch.IsConditional(call.Syntax)
-        && !(
+    public override RuleFinding? JudgeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            operation is not IInvocationOperation call
+            || Transport(call) is not { } transport
+            || DevelopmentOnly.Covers(call)
+            || RegistrationBranch.IsConditional(call.Syntax)
+        )
+        {
+            return null;
+        }
+
+        if (
             transport == call.TargetMethod.Name
             && RealTransports.Any(n => CallSearch.CallsByName(n, context, cancellationToken).Any())
         )
-            ? Finding(
-                call.NameLocation(),
-                Fix,
-                transport,
-                transport.StartsWith("Learning", StringComparison.Ordinal) ? "in local files" : "in memory"
-            )
-            : null;
+        {
+            return null;
+        }
 
-    /// <summary>What keeps the messages; null for any other call of that name.</summary>
+        var storage = transport.StartsWith("Learning", StringComparison.Ordinal) ? "in local files" : "in memory";
+        return Finding(call.NameLocation(), Fix, transport, storage);
+    }
+
+    /// <summary>Returns the name of the in-memory or learning transport that the call selects, or null for other calls.</summary>
     private static string? Transport(IInvocationOperation call)
     {
         var method = call.TargetMethod;
-        return method.Name switch
+        if (method.Name is "UsingInMemory" or "CreateUsingInMemory")
         {
-            "UsingInMemory" or "CreateUsingInMemory" => method.ContainingType.IsInNamespace("MassTransit") ? method.Name : null,
-            "UseInMemoryStorage" or "UseInMemoryMessageQueue" => method.Parameters is [{ Type.Name: "CapOptions" }, ..]
-                ? method.Name
-                : null,
-            _ when !method.ContainingType.IsInNamespace("NServiceBus") => null,
-            _ => method
-                .TypeArguments.Concat(call.Arguments.Select(a => a.Value.Core().Type).OfType<ITypeSymbol>())
-                .FirstOrDefault(t =>
-                    t is { Name: "LearningTransport" or "LearningPersistence" } && t.IsInNamespace("NServiceBus")
-                )
-                ?.Name,
-        };
+            return method.ContainingType.IsInNamespace("MassTransit") ? method.Name : null;
+        }
+
+        if (method.Name is "UseInMemoryStorage" or "UseInMemoryMessageQueue")
+        {
+            return method.Parameters is [{ Type.Name: "CapOptions" }, ..] ? method.Name : null;
+        }
+
+        if (!method.ContainingType.IsInNamespace("NServiceBus"))
+        {
+            return null;
+        }
+
+        return method
+            .TypeArguments.Concat(call.Arguments.Select(a => a.Value.Core().Type).OfType<ITypeSymbol>())
+            .FirstOrDefault(t => t is { Name: "LearningTransport" or "LearningPersistence" } && t.IsInNamespace("NServiceBus"))
+            ?.Name;
     }
 }

@@ -3,7 +3,10 @@ using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
 
-/// <summary>SPOF2018: code asks a cache, and the source when the cache has no copy. When the cache is away, it fails before it gets to the source.</summary>
+/// <summary>
+/// SPOF2018: Reports cache-aside code that does not handle a cache failure. When the cache is unavailable, the code throws before
+/// it reads the underlying data source.
+/// </summary>
 internal sealed class Spof2018() : OperationRule(Rule)
 {
     private const string Fix =
@@ -58,25 +61,22 @@ internal sealed class Spof2018() : OperationRule(Rule)
             .OfType<IInvocationOperation>()
             .Where(c => c.Syntax.SpanStart >= read.Syntax.Span.End)
             .ToList();
-        return
-            later.Find(c => IsOfCache(c) && CallVerbs.StartsWithWord(c.TargetMethod.Name, Writing)) is { } write
-            && later.Find(c => c.Syntax.SpanStart < write.Syntax.Span.End && IsSource(c) && IsOnMiss(c, read, function))
-                is { } source
-            && !IsHandled(read, context, cancellationToken)
-            && !DevelopmentOnly.Covers(read)
-            ? Finding(
-                    read.NameLocation(),
-                    Fix,
-                    read.TargetMethod.Name,
-                    TreeNames.NameOf((InvocationExpressionSyntax)source.Syntax) ?? source.TargetMethod.Name
-                )
-                .AlsoAt([
-                    source.NameLocation(),
-                    write.NameLocation(),
-                    .. DistributedCaches.FindRegistrations(context, cancellationToken).Select(call => call.NameLocation()),
-                ])
-                .With("dependencyKind", "cache")
-            : null;
+        if (later.Find(c => IsOfCache(c) && CallVerbs.StartsWithWord(c.TargetMethod.Name, Writing)) is not { } write)
+        {
+            return null;
+        }
+
+        var source = later.Find(c => c.Syntax.SpanStart < write.Syntax.Span.End && IsSource(c) && IsOnMiss(c, read, function));
+        if (source is null || IsHandled(read, context, cancellationToken) || DevelopmentOnly.Covers(read))
+        {
+            return null;
+        }
+
+        var sourceName = TreeNames.NameOf((InvocationExpressionSyntax)source.Syntax) ?? source.TargetMethod.Name;
+        var registrations = DistributedCaches.FindRegistrations(context, cancellationToken).Select(call => call.NameLocation());
+        return Finding(read.NameLocation(), Fix, read.TargetMethod.Name, sourceName)
+            .AlsoAt([source.NameLocation(), write.NameLocation(), .. registrations])
+            .With("dependencyKind", "cache");
     }
 
     private static bool IsOfCache(IInvocationOperation call) => Caches.Contains(call.Receiver()?.Type?.Name);
@@ -114,11 +114,17 @@ internal sealed class Spof2018() : OperationRule(Rule)
             || (CallVerbs.Reads(call.TargetMethod.Name) && CallProtection.IsTask(call.Type))
         );
 
-    /// <summary>The next step of a request pipeline can have side effects, which an idempotency filter must not repeat.</summary>
+    /// <summary>
+    /// Returns true for an ASP.NET Core pipeline delegate. It is not a data source, because it can have side effects that an
+    /// idempotency filter must not repeat.
+    /// </summary>
     private static bool IsNextStep(INamedTypeSymbol function) =>
         function.ContainingNamespace.ToDisplayString().StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal);
 
-    /// <summary>True when a choice after the read leads to the source or returns before it. What is always asked only adds to what the cache alone holds.</summary>
+    /// <summary>
+    /// Returns true if a condition after the cache read leads to the source call or returns before it. A call that always runs
+    /// only supplements the cached data and is not a fallback.
+    /// </summary>
     private static bool IsOnMiss(IOperation source, IOperation read, IOperation function) =>
         function
             .InThisFunction()

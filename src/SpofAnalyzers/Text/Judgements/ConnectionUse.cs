@@ -1,12 +1,12 @@
 namespace Spof.Text;
 
-/// <summary>Who reads a connection string.</summary>
+/// <summary>The client library that parses a connection string.</summary>
 internal enum ConnectionDriver
 {
     Other,
     SqlClient,
 
-    /// <summary>System.Data.SqlClient, which knows one spelling of each keyword only.</summary>
+    /// <summary>System.Data.SqlClient, which accepts only one spelling of each keyword.</summary>
     OldSqlClient,
     Npgsql,
     MySqlConnector,
@@ -17,28 +17,32 @@ internal enum ConnectionDriver
     Embedded,
 }
 
-/// <summary>What a rule says of a connection string. It holds keywords and hosts, never the text.</summary>
-/// <param name="Fix">What to do.</param>
-/// <param name="IsWarning">False for a note.</param>
-/// <param name="Arguments">Arguments of the rule's message.</param>
+/// <summary>
+/// Represents a rule's result for a connection string. Contains keywords and hosts, but never the whole string.
+/// </summary>
+/// <param name="Fix">The recommended fix.</param>
+/// <param name="IsWarning">True for a warning, or false for a note.</param>
+/// <param name="Arguments">The format arguments of the rule's message.</param>
 internal sealed record ConnectionVerdict(string Fix, bool IsWarning, params string[] Arguments)
 {
-    /// <summary>The host that it is about; null where it is about none.</summary>
+    /// <summary>The affected host, or null if the issue does not concern a specific host.</summary>
     public string? Host { get; init; }
 
-    /// <summary>The change of the text that settles it; null where its owner has to decide.</summary>
+    /// <summary>
+    /// The edit to the connection string that fixes the issue, or null if the fix needs a decision by the user.
+    /// </summary>
     public (string Kind, string Value)? Edit { get; init; }
 }
 
 /// <summary>
-/// What the code shows of a connection beside its text. The analyzers have the texts of literals and settings files judged by it, the tool also those of
-/// variables, ConfigMaps and Secrets.
+/// Describes how the code uses a connection string, and analyzes the string in that context. The analyzers pass strings from
+/// literals and settings files. The tool also passes those from environment variables, ConfigMaps and Secrets.
 /// </summary>
-/// <param name="Driver">Who reads the text.</param>
-/// <param name="Name">What the connection is called in a message.</param>
-/// <param name="Key">The setting that holds the text; null for a literal.</param>
-/// <param name="Options">Failover settings that stand in the code.</param>
-/// <param name="ExemptHosts">Hosts and suffixes that the user calls no single machine.</param>
+/// <param name="Driver">The client library that parses the connection string.</param>
+/// <param name="Name">The name of the connection in messages.</param>
+/// <param name="Key">The configuration key of the connection string, or null for a literal.</param>
+/// <param name="Options">The failover options that are set in code.</param>
+/// <param name="ExemptHosts">The hosts and suffixes that the user has declared not to be single machines.</param>
 internal sealed record ConnectionUse(
     ConnectionDriver Driver,
     string Name,
@@ -47,36 +51,44 @@ internal sealed record ConnectionUse(
     IReadOnlyList<string> ExemptHosts
 )
 {
-    /// <summary>The option of a connection whose text may not say which role it wants.</summary>
+    /// <summary>The option for a connection whose target server role must be set in code, not in the connection string.</summary>
     public const string RoleInCode = "roleInCode";
 
-    /// <summary>The option of each connection of a program that writes.</summary>
+    /// <summary>The option that is set on every connection of a program that writes data.</summary>
     public const string Writes = "writes";
 
-    /// <summary>The option of a connection beside which the program has no other.</summary>
+    /// <summary>The option that is set if this is the program's only connection.</summary>
     public const string Alone = "alone";
 
-    /// <summary>Null where the rule has nothing to say.</summary>
-    /// <param name="ruleId">The rule.</param>
-    /// <param name="text">The whole connection string.</param>
-    /// <param name="place">Where it stands, for the message; null for a literal.</param>
+    /// <summary>Applies a rule to a connection string. Returns null if the rule finds no issue.</summary>
+    /// <param name="ruleId">The ID of a rule that analyzes connection strings.</param>
+    /// <param name="text">The complete connection string.</param>
+    /// <param name="place">The location of the connection string as shown in the message, or null for a literal.</param>
     public ConnectionVerdict? Judge(string ruleId, string text, string? place)
     {
         var where = place is null ? "" : " (" + place + ")";
         return ruleId switch
         {
             "SPOF2001" => SingleHost.OfRelational(text, where, this),
-            "SPOF2002" => FailoverConflict.In(text, this) is { } conflict
-                ? new(conflict.Fix, conflict.IsCertain, Name + where, conflict.Reason)
-                {
-                    Edit = conflict.Edit is { } edit ? (edit, conflict.EditValue!) : null,
-                }
-                : null,
+            "SPOF2002" => AnalyzeFailoverConflicts(text, where),
             "SPOF2005" => DatabaseFile.In(text, isConfigured: place is not null, this),
             "SPOF2007" => SingleHost.OfMongo(text, where, this),
             "SPOF2008" => RedisConnection.MustAnswer(text, this),
             "SPOF2009" => RedisConnection.KnowsOne(text, where, this),
             _ => throw new ArgumentException($"{ruleId} does not analyze connection strings.", nameof(ruleId)),
+        };
+    }
+
+    private ConnectionVerdict? AnalyzeFailoverConflicts(string connectionString, string locationSuffix)
+    {
+        if (FailoverConflict.In(connectionString, this) is not { } conflict)
+        {
+            return null;
+        }
+
+        return new(conflict.Fix, conflict.IsCertain, Name + locationSuffix, conflict.Reason)
+        {
+            Edit = conflict.Edit is { } edit ? (edit, conflict.EditValue!) : null,
         };
     }
 }

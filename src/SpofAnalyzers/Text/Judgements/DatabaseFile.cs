@@ -1,12 +1,12 @@
 namespace Spof.Text;
 
-/// <summary>Connection strings that open a file of one machine: SPOF2005.</summary>
+/// <summary>Detects connection strings that open a database file on a single machine (SPOF2005).</summary>
 internal static class DatabaseFile
 {
     public const string Fix =
         "Use a database server that all replicas can reach. If the service is meant to run on one node, accept the risk.";
 
-    /// <summary>Words of what can be lost or is local by nature.</summary>
+    /// <summary>Words that suggest data which is safe to lose or is local by design.</summary>
     private static readonly HashSet<string> Expendable = new(StringComparer.Ordinal)
     {
         "cache",
@@ -33,12 +33,19 @@ internal static class DatabaseFile
     public static ConnectionVerdict? In(string text, bool isConfigured, ConnectionUse use)
     {
         var isEmbedded = use.Driver == ConnectionDriver.Embedded;
-        return (isEmbedded ? FileOf(text) : Attached(text)) is { } place && !IsExpendable(place) && !IsReadOnly(text)
-            ? new(Fix, (isEmbedded || isConfigured) && !IsTemplateDefault(text), use.Name, Describe(place, isEmbedded))
-            : null;
+        var path = isEmbedded ? FileOf(text) : Attached(text);
+        if (path is null || IsExpendable(path) || IsReadOnly(text))
+        {
+            return null;
+        }
+
+        var isWarning = (isEmbedded || isConfigured) && !IsTemplateDefault(text);
+        return new(Fix, isWarning, use.Name, Describe(path, isEmbedded));
     }
 
-    /// <summary>Returns true for the connection strings that <c>dotnet new</c> writes. Such a project has not chosen its database yet.</summary>
+    /// <summary>
+    /// Returns true for a connection string from a <c>dotnet new</c> template, where no database has been chosen yet.
+    /// </summary>
     public static bool IsTemplateDefault(string text) =>
         text
             is "DataSource=app.db;Cache=Shared"
@@ -48,25 +55,40 @@ internal static class DatabaseFile
 
     public static bool IsExpendable(string name) => KeyWords.SplitIntoWords(name).Any(Expendable.Contains);
 
-    /// <summary>A file that is only read ships with the application, so every instance has it.</summary>
+    /// <summary>
+    /// Returns true for a read-only database. Such a file ships with the application, so every instance has a copy.
+    /// </summary>
     private static bool IsReadOnly(string text) =>
         string.Equals(ConnectionKeywords.Read(text)?["mode"], "ReadOnly", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Path of the file that SQLite or LiteDB opens; LiteDB also takes the path alone.</summary>
-    private static string? FileOf(string text) =>
-        SqliteText.IsMemory(text) || text.Trim() == ":temp:" ? null
-        : text.IndexOf('=') < 0 ? (text.Trim().Length > 0 ? text.Trim() : null)
-        : SqliteText.File(text) is { Length: > 0 } file && file != ":temp:" ? file
-        : null;
+    /// <summary>Returns the path of the file that SQLite or LiteDB opens, or null. LiteDB also accepts a bare path.</summary>
+    private static string? FileOf(string text)
+    {
+        var trimmed = text.Trim();
+        if (SqliteText.IsMemory(text) || trimmed == ":temp:")
+        {
+            return null;
+        }
 
+        if (text.IndexOf('=') < 0)
+        {
+            return trimmed.Length > 0 ? trimmed : null;
+        }
+
+        return SqliteText.File(text) is { Length: > 0 } file && file != ":temp:" ? file : null;
+    }
+
+    /// <summary>Returns the path of the file that SQL Server attaches, "(localdb)" for LocalDB, or null.</summary>
     private static string? Attached(string text)
     {
-        var keywords = ConnectionKeywords.Read(text);
-        return keywords is null ? null
-            : keywords
-                .First("server", "datasource", "address", "addr", "networkaddress")
-                ?.StartsWith("(localdb)", StringComparison.OrdinalIgnoreCase) == true
-                ? "(localdb)"
+        if (ConnectionKeywords.Read(text) is not { } keywords)
+        {
+            return null;
+        }
+
+        var server = keywords.First("server", "datasource", "address", "addr", "networkaddress");
+        return server?.StartsWith("(localdb)", StringComparison.OrdinalIgnoreCase) == true
+            ? "(localdb)"
             : keywords.First("attachdbfilename", "initialfilename", "extendedproperties");
     }
 

@@ -1,11 +1,11 @@
 namespace Spof.Text;
 
-/// <summary>Settings of one connection string that do not work together, by the driver that reads it.</summary>
-/// <param name="Reason">What happens, for the message; holds keywords only, no value.</param>
-/// <param name="Fix">What to do.</param>
-/// <param name="IsCertain">True when the driver throws, or takes standbys already or for writes.</param>
-/// <param name="Edit">Which change of the text settles it; null when the owner has to decide.</param>
-/// <param name="EditValue">What to remove, respell (<c>old=new</c>) or append.</param>
+/// <summary>Describes failover settings in a connection string that the driver rejects or that do not work together.</summary>
+/// <param name="Reason">The problem, as shown in the message. Contains only keywords, never values.</param>
+/// <param name="Fix">The recommended fix.</param>
+/// <param name="IsCertain">True if the driver throws, already uses standbys, or may send writes to a standby.</param>
+/// <param name="Edit">The kind of edit that fixes the conflict, or null if the fix needs a decision by the user.</param>
+/// <param name="EditValue">The text to remove, respell (as <c>old=new</c>) or append.</param>
 internal sealed record FailoverConflict(
     string Reason,
     string Fix,
@@ -14,7 +14,10 @@ internal sealed record FailoverConflict(
     string? EditValue = null
 )
 {
-    /// <summary>Properties that tell the fix what to change in the text or initializer that the first additional location shows.</summary>
+    /// <summary>
+    /// The name of a diagnostic property that requests an edit from the code fix, as do the following constants. The edit applies
+    /// to the string or initializer at the diagnostic's first additional location.
+    /// </summary>
     public const string RemoveKeyword = "removeKeyword";
 
     public const string RespellKeyword = "respellKeyword";
@@ -23,7 +26,7 @@ internal sealed record FailoverConflict(
 
     public const string RemoveSetting = "removeSetting";
 
-    /// <summary>Spellings of failover keywords that System.Data.SqlClient rejects, with the one that it takes.</summary>
+    /// <summary>Maps keyword spellings that System.Data.SqlClient rejects to the spellings that it accepts.</summary>
     private static readonly Dictionary<string, string> OldSpellings = new(StringComparer.OrdinalIgnoreCase)
     {
         ["FailoverPartner"] = "Failover Partner",
@@ -33,7 +36,7 @@ internal sealed record FailoverConflict(
         ["Connect Retry Interval"] = "ConnectRetryInterval",
     };
 
-    /// <summary>How a data source of several hosts is asked for the primary where its text cannot say so.</summary>
+    /// <summary>The advice for selecting the primary in code when the connection string cannot specify the role.</summary>
     private const string RoleFromCode =
         "Build the data source with 'BuildMultiHost()' and use 'WithTargetSession(TargetSessionAttributes.Primary)'.";
 
@@ -41,7 +44,7 @@ internal sealed record FailoverConflict(
 
     private static readonly string[] ReaderWords = ["read", "replica", "standby", "report", "secondary"];
 
-    /// <summary>The first conflict in a complete connection string; null when there is none.</summary>
+    /// <summary>Returns the first conflict in a complete connection string, or null if there is none.</summary>
     public static FailoverConflict? In(string text, ConnectionUse use)
     {
         if (use.Driver == ConnectionDriver.Redis)
@@ -49,7 +52,7 @@ internal sealed record FailoverConflict(
             return OfSentinels(text, use);
         }
 
-        // What a builder is given as its hosts has no keyword, and nothing can be appended to it.
+        // A host list assigned to a connection string builder has no keyword, and the fix cannot append to it.
         if (use.Driver == ConnectionDriver.Npgsql && text.IndexOf('=') < 0)
         {
             return In("Host=" + text, use) is { } ofHosts ? ofHosts with { Edit = null } : null;
@@ -75,17 +78,29 @@ internal sealed record FailoverConflict(
         };
     }
 
-    /// <summary>Seen with StackExchange.Redis 3.4.35 and Redis 8.8.0. Who means the sentinels themselves turns the tie-breaker off.</summary>
-    private static FailoverConflict? OfSentinels(string text, ConnectionUse use) =>
-        EndpointParser.Parse(text, ConnectionProvider.Redis) is { Endpoints.Count: > 0 } parsed
-        && parsed.Endpoints.All(e => e.Port == SentinelPort && !SingleHost.IsLocal(e.Host))
-        && !parsed.Options.Concat(use.Options).Any(RedisConnection.IsSentinel)
-        && text.IndexOf("tiebreaker", StringComparison.OrdinalIgnoreCase) < 0
-            ? new(
-                "the Sentinel port is used without 'serviceName'. The client treats the sentinels as Redis servers, so every command fails. Add 'serviceName'",
-                "Add 'serviceName' with the name of the primary that the sentinels monitor."
-            )
-            : null;
+    /// <summary>
+    /// Detects Sentinel ports without <c>serviceName</c>. A client that is meant to talk to the sentinels themselves disables the
+    /// tie-breaker and is not reported. Observed with StackExchange.Redis 3.4.35 and Redis 8.8.0.
+    /// </summary>
+    private static FailoverConflict? OfSentinels(string text, ConnectionUse use)
+    {
+        var parsed = EndpointParser.Parse(text, ConnectionProvider.Redis);
+        var listsOnlySentinels =
+            parsed.Endpoints.Count > 0 && parsed.Endpoints.All(e => e.Port == SentinelPort && !SingleHost.IsLocal(e.Host));
+        if (
+            !listsOnlySentinels
+            || parsed.Options.Concat(use.Options).Any(RedisConnection.IsSentinel)
+            || text.IndexOf("tiebreaker", StringComparison.OrdinalIgnoreCase) >= 0
+        )
+        {
+            return null;
+        }
+
+        return new(
+            "the Sentinel port is used without 'serviceName'. The client treats the sentinels as Redis servers, so every command fails. Add 'serviceName'",
+            "Add 'serviceName' with the name of the primary that the sentinels monitor."
+        );
+    }
 
     private static FailoverConflict? OfMirroring(ConnectionKeywords keywords)
     {
@@ -187,7 +202,7 @@ internal sealed record FailoverConflict(
         var parsed = EndpointParser.Parse("Host=" + hosts, ConnectionProvider.PostgreSql);
         var isReader = ReaderWords.Any(w => (use.Key + use.Name).IndexOf(w, StringComparison.OrdinalIgnoreCase) >= 0);
 
-        // Poolers and databases with several writers listen on other ports.
+        // Connection poolers and multi-writer databases listen on other ports.
         var writes =
             use.Options.Contains(ConnectionUse.Writes)
             && keywords["port"] is null or "5432"

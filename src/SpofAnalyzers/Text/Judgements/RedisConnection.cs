@@ -1,6 +1,6 @@
 namespace Spof.Text;
 
-/// <summary>Configurations of a Redis client that does not outlast the loss of one server: SPOF2008 and SPOF2009.</summary>
+/// <summary>Detects Redis client configurations that do not survive the failure of one server (SPOF2008 and SPOF2009).</summary>
 internal static class RedisConnection
 {
     public const string ConnectsLater = "abortConnect=false";
@@ -13,24 +13,37 @@ internal static class RedisConnection
         + $"If Redis does not respond, startup still waits for 'connectTimeout' times 'connectRetry' ({Server.Redis.Driver!.Connect!.Value.Seconds} s by default).";
 
     /// <summary>
-    /// Reports a configuration that makes connecting throw. Returns null for Azure, where the client connects later by default. A local
-    /// host counts only in a setting, because a deployment replaces the host and usually keeps the options.
+    /// Reports a configuration that throws if Redis is unavailable when connecting. Returns null for Azure, where the client
+    /// retries by default. A local host is reported only in a setting, because a deployment replaces the host and usually keeps
+    /// the options.
     /// </summary>
-    public static ConnectionVerdict? MustAnswer(string text, ConnectionUse use) =>
-        EndpointParser.Parse(text, ConnectionProvider.Redis) is { Endpoints: [{ Host: var host }, ..] } parsed
-        && !parsed.Options.Contains(ConnectsLater)
-        && !parsed.Endpoints.Any(e =>
-            IsAzure(e.Host) || HostSuffixes.Contain(use.ExemptHosts, e.Host) || (use.Key is null && SingleHost.IsLocal(e.Host))
-        )
-            ? new(StartFix, IsWarning: true, host, use.Name) { Host = host }
-            : null;
+    public static ConnectionVerdict? MustAnswer(string text, ConnectionUse use)
+    {
+        var parsed = EndpointParser.Parse(text, ConnectionProvider.Redis);
+        if (parsed.Endpoints is not [{ Host: var host }, ..] || parsed.Options.Contains(ConnectsLater))
+        {
+            return null;
+        }
 
-    public static ConnectionVerdict? KnowsOne(string text, string where, ConnectionUse use) =>
-        EndpointParser.Parse(text, ConnectionProvider.Redis) is { Endpoints: [{ Host: var host }] } parsed
-        && !parsed.Options.Any(IsSentinel)
-        && SingleHost.IsMember(host, use.ExemptHosts)
+        var hasExemptHost = parsed.Endpoints.Any(e =>
+            IsAzure(e.Host) || HostSuffixes.Contain(use.ExemptHosts, e.Host) || (use.Key is null && SingleHost.IsLocal(e.Host))
+        );
+        return hasExemptHost ? null : new(StartFix, IsWarning: true, host, use.Name) { Host = host };
+    }
+
+    /// <summary>Reports a configuration that lists a single machine and does not use Sentinel. Otherwise, returns null.</summary>
+    public static ConnectionVerdict? KnowsOne(string text, string where, ConnectionUse use)
+    {
+        var parsed = EndpointParser.Parse(text, ConnectionProvider.Redis);
+        if (parsed.Endpoints is not [{ Host: var host }] || parsed.Options.Any(IsSentinel))
+        {
+            return null;
+        }
+
+        return SingleHost.IsMember(host, use.ExemptHosts)
             ? new(ListFix, IsWarning: false, use.Name, host, where) { Host = host }
             : null;
+    }
 
     public static bool IsSentinel(string option) => option.StartsWith("serviceName", StringComparison.Ordinal);
 

@@ -1,6 +1,6 @@
 namespace Spof.Text;
 
-/// <summary>Connection strings that give their driver one machine and no alternative: SPOF2001 and SPOF2007.</summary>
+/// <summary>Detects connection strings that specify a single machine and no failover (SPOF2001 and SPOF2007).</summary>
 internal static class SingleHost
 {
     public const string MongoFix =
@@ -24,14 +24,19 @@ internal static class SingleHost
         var isReader =
             role is "standby" or "read-only" or "prefer-standby" || parsed.Options.Contains("applicationIntent=readOnly");
 
-        // One host with another wanted role contradicts itself: more hosts were meant.
-        return
-            parsed is { Form: not AddressForm.None, Endpoints: [{ Host: var host }] }
-            && !parsed.Options.Any(SettlesFailover)
-            && (isReader || role is null or "any")
-            && IsMachine(host, use.ExemptHosts)
-            ? new(Fix, !isReader, use.Name, host, where, Remedy(server, use)) { Host = host }
-            : null;
+        if (parsed is not { Form: not AddressForm.None, Endpoints: [{ Host: var host }] } || parsed.Options.Any(SettlesFailover))
+        {
+            return null;
+        }
+
+        // Any other target role with a single host is a conflict that SPOF2002 reports.
+        var hasCompatibleRole = isReader || role is null or "any";
+        if (!hasCompatibleRole || !IsMachine(host, use.ExemptHosts))
+        {
+            return null;
+        }
+
+        return new(Fix, !isReader, use.Name, host, where, Remedy(server, use)) { Host = host };
     }
 
     public static ConnectionVerdict? OfMongo(string text, string where, ConnectionUse use)
@@ -56,8 +61,8 @@ internal static class SingleHost
     }
 
     /// <summary>
-    /// True for a host that is one machine as far as its text tells: an address, an own or public name, an internal name with the number of an
-    /// instance. Service names and managed services are left to the tool, which sees what stands behind them.
+    /// Returns true if the host identifies a single machine: an IP address, a public name, or an internal name with an instance
+    /// number. Service names and managed services are left to the tool, which can see the deployment behind them.
     /// </summary>
     public static bool IsMachine(string host, IReadOnlyList<string> exempt) =>
         HostClassifier.Classify(host, HostContext.Empty).Class switch
@@ -67,11 +72,11 @@ internal static class SingleHost
             _ => false,
         } && !HostSuffixes.Contain(exempt, host);
 
-    /// <summary>True for one member of a cluster: a machine, or a container or pod with the number of an instance.</summary>
+    /// <summary>Returns true for a single cluster member: a machine, or a container or pod with an instance number.</summary>
     public static bool IsMember(string host, IReadOnlyList<string> exempt) =>
         IsMachine(host, exempt) || (InstanceName.Is(host, HostContext.Empty) && !HostSuffixes.Contain(exempt, host));
 
-    /// <summary>True for a host that no deployment means.</summary>
+    /// <summary>Returns true for a loopback, placeholder or documentation host, which a real deployment does not use.</summary>
     public static bool IsLocal(string host) =>
         HostClassifier.Classify(host, HostContext.Empty).Class
             is HostClass.Loopback
@@ -81,11 +86,20 @@ internal static class SingleHost
     public static bool SettlesFailover(string option) =>
         option is "failoverPartner" or "multiSubnetFailover" or "multiHost" or "failover" or "srv" or "haEvents";
 
-    private static string Remedy(Server server, ConnectionUse use) =>
-        server == Server.SqlServer ? "Use a listener with 'MultiSubnetFailover=true', or a 'Failover Partner'"
-        : server.Driver is { HostList: HostListWorth.OnlyAfterRefusal }
-            ? "Use a proxy or virtual IP address; a host list does not help if the first host is off"
-        : use.Options.Contains(ConnectionUse.RoleInCode)
+    private static string Remedy(Server server, ConnectionUse use)
+    {
+        if (server == Server.SqlServer)
+        {
+            return "Use a listener with 'MultiSubnetFailover=true', or a 'Failover Partner'";
+        }
+
+        if (server.Driver is { HostList: HostListWorth.OnlyAfterRefusal })
+        {
+            return "Use a proxy or virtual IP address; a host list does not help if the first host is off";
+        }
+
+        return use.Options.Contains(ConnectionUse.RoleInCode)
             ? "Add the standby to 'Host' and use BuildMultiHost with WithTargetSession"
-        : "Add the standby ('Host=a,b;Target Session Attributes=primary')";
+            : "Add the standby ('Host=a,b;Target Session Attributes=primary')";
+    }
 }

@@ -1,0 +1,197 @@
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>
+/// Chooses the message and the fix for the failure of one instance or third party (SPOF7001), or of a primary that needs a manual
+/// failover (SPOF7006).
+/// </summary>
+internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain evidence, ProcessState state)
+{
+    private const string SinglePointOfFailureRuleId = "SPOF7001";
+    private const string ManualFailoverRuleId = "SPOF7006";
+
+    private readonly RedundancyFixes _redundancyFixes = new(index, state);
+    private readonly ClusterMembers _clusterMembers = new(index);
+    private readonly Lazy<Needs> _hardDependencies = new(() => new Needs(index));
+
+    public SingleFailureDescription Describe(FailureClass failureClass, string componentId, Impacts impacts)
+    {
+        var component = evidence.ComponentOf(componentId)!;
+        var componentIndex = index.IndexOf(componentId);
+        var onlyPrimaryFails = impacts.All.All(impact => impact.Cut.Events[0].Role is not null);
+        var needsManualFailover = onlyPrimaryFails && component.Failover.Kind == FailoverKind.Manual;
+        var cause = FindCausingWeakness(impacts);
+        return new SingleFailureDescription
+        {
+            RuleId = needsManualFailover ? ManualFailoverRuleId : SinglePointOfFailureRuleId,
+            Class = failureClass,
+            NodeId = componentId,
+            NodeName = component.Name,
+            Impacts = impacts,
+            Fix = cause?.Fix ?? ChooseFix(component, impacts, onlyPrimaryFails),
+            Message = cause?.Reason ?? DescribeProblem(component, impacts, onlyPrimaryFails),
+            GetFailedFunctions = GetFailedFunctions,
+            DowngradeReason = GetDowngradeReason(component, impacts),
+            Properties = CreateProperties(component, cause, onlyPrimaryFails),
+        };
+
+        IEnumerable<int> GetFailedFunctions(FunctionGraph graph) =>
+            onlyPrimaryFails ? [graph.PrimaryOf[componentIndex]] : [componentIndex, graph.PrimaryOf[componentIndex]];
+    }
+
+    /// <summary>
+    /// Returns the setting that causes the outage; null unless a setting causes every impact outside of startup.
+    /// </summary>
+    private Weakness? FindCausingWeakness(Impacts impacts)
+    {
+        var causes = impacts
+            .Own.Where(impact => impact.Mode != Mode.Start)
+            .Select(impact => evidence.CauseOf(impact.Cut.Witness, impact.Mode));
+        return causes.Contains(null) ? null : causes.FirstOrDefault();
+    }
+
+    private static ImmutableSortedDictionary<string, string> CreateProperties(
+        Component component,
+        Weakness? cause,
+        bool onlyPrimaryFails
+    )
+    {
+        var properties = SingleFailureDescription.CreateComponentProperties(component);
+        if (cause is not null)
+        {
+            properties = properties.Add(LossFindings.Cause, cause.Kind.ToString());
+        }
+
+        if (onlyPrimaryFails)
+        {
+            return properties.Add(LossFindings.OnlyPrimary, "true");
+        }
+
+        var requiresAllInstances = component is { Instances.Min: > 1, Kind: not ComponentKind.ThirdParty };
+        return requiresAllInstances ? properties.Add(LossFindings.OneOfSeveral, "true") : properties;
+    }
+
+    private static string DescribeProblem(Component component, Impacts impacts, bool onlyPrimaryFails)
+    {
+        var name = $"'{component.Name}'";
+        if (onlyPrimaryFails)
+        {
+            return DescribeFailoverProblem(component, name);
+        }
+
+        var isUncertain = impacts.Verdict == Verdict.Possible;
+        return component switch
+        {
+            { Kind: ComponentKind.ThirdParty } when isUncertain =>
+                $"It is unknown whether the third party {name} has a fallback.",
+            { Kind: ComponentKind.ThirdParty } => $"The third party {name} has no fallback.",
+            { Instances.Min: null, Instances.Max: not 1 } => $"The replica count of {name} is unknown.",
+            { Instances.Min: > 1, Replication: ReplicationStyle.Unknown } =>
+                $"It is unknown whether the instances of {name} replicate.",
+            { Replication: ReplicationStyle.Independent } => $"{name} has no standby, because its instances do not replicate.",
+            { Instances.Min: > 1 and var count } => $"{name} requires all of its {count} instances.",
+            _ when isUncertain => $"{name} runs 1 instance, and it is unknown whether callers require it.",
+            { Instances.Max: not 1 } => $"{name} can scale down to 1 instance.",
+            { Repair: SelfRepair.None } => $"{name} runs 1 instance and has no restart policy.",
+            _ => $"{name} runs 1 instance.",
+        };
+    }
+
+    private static string DescribeFailoverProblem(Component component, string name)
+    {
+        var minutes = component.Failover.Seconds is { } seconds ? $" (about {Math.Ceiling(seconds / 60)} min)" : "";
+        return component.Failover.Kind switch
+        {
+            FailoverKind.Manual => $"{name} needs a manual failover{minutes}.",
+            FailoverKind.Unknown => $"The failover of {name} is unknown.",
+            _ => $"{name} has no automatic failover.",
+        };
+    }
+
+    /// <summary>Returns the most specific fix that applies.</summary>
+    private Remedy ChooseFix(Component component, Impacts impacts, bool onlyPrimaryFails)
+    {
+        if (_clusterMembers.ClusterOf(component) is { } cluster)
+        {
+            return Fixes.GetClusterFix(component, cluster);
+        }
+
+        if (impacts.Modes is [Mode.Start])
+        {
+            return Fixes.GetStartupFix(index.Target, component.Id);
+        }
+
+        return component switch
+        {
+            { Replication: ReplicationStyle.Independent } => Fixes.Replication,
+            { InstanceFix: not null } => _redundancyFixes.Describe(component),
+            _ when onlyPrimaryFails => Fixes.AutomaticFailover,
+            { Kind: ComponentKind.ThirdParty, StoreBehind: null } => Fixes.Fallback,
+            { Kind: ComponentKind.ThirdParty } => Fixes.ManagedStandby,
+            { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } => Fixes.UnknownReplication,
+            { Instances.Min: > 1 } => Fixes.EveryInstanceNeeded,
+            { Instances.IsUnknown: true } => _redundancyFixes.AddSteps(component, Fixes.UnknownInstances),
+            _ => ChooseSingleInstanceFix(component),
+        };
+    }
+
+    private Remedy ChooseSingleInstanceFix(Component component)
+    {
+        if (LossFindings.IsForeignService(component))
+        {
+            return Fixes.Fallback;
+        }
+
+        if (!_hardDependencies.Value.AreShown(index.IndexOf(component.Id)))
+        {
+            return CreateUnconfirmedDependencyFix(component);
+        }
+
+        var isDisposableCache = component.Kind == ComponentKind.Cache && !_redundancyFixes.IsOnlyCopy(component);
+        return isDisposableCache ? Fixes.CacheFallback : _redundancyFixes.Describe(component);
+    }
+
+    private Remedy CreateUnconfirmedDependencyFix(Component component)
+    {
+        var fix = Phrases.Uncapitalize(_redundancyFixes.Describe(component).ToString());
+        return Fixes.UnconfirmedDependency with { Caution = $"{Fixes.UnconfirmedDependency.Caution} If they require it, {fix}" };
+    }
+
+    /// <summary>
+    /// Returns the reason why a second instance is rarely worthwhile, or null. Always returns null if an affected entry point is
+    /// critical or has an SLO.
+    /// </summary>
+    private string? GetDowngradeReason(Component failed, Impacts impacts)
+    {
+        var affected = impacts.All.Select(impact => index.Target.EntryPoints[impact.EntryPoint]).Distinct().ToList();
+        if (affected.Exists(IsCriticalOrHasSlo))
+        {
+            return null;
+        }
+
+        if (failed.Technology == ProductImages.TestMailServer)
+        {
+            return "a test mail server delivers no mail";
+        }
+
+        if (IsRestartedAutomatically(failed) && affected.TrueForAll(entryPoint => IsQueueConsumerIn(entryPoint, failed)))
+        {
+            return $"it restarts automatically, and its messages wait in '{affected[0].WaitsIn}'";
+        }
+
+        return null;
+    }
+
+    private static bool IsCriticalOrHasSlo(EntryPoint entryPoint) =>
+        entryPoint.Tier <= Levels.LeastCritical
+        || (entryPoint.TargetOf(Mode.Read) ?? entryPoint.TargetOf(Mode.Write)) is not null;
+
+    private static bool IsRestartedAutomatically(Component component) =>
+        component.Repair is SelfRepair.OnExit or SelfRepair.OnExitOrUnhealthy || component.Cloud is { IsMachine: false };
+
+    /// <summary>Returns true if the entry point runs in the component and its input waits in a queue during an outage.</summary>
+    private bool IsQueueConsumerIn(EntryPoint entryPoint, Component component) =>
+        entryPoint.WaitsIn is not null
+        && (evidence.ComponentOf(entryPoint.ComponentId)!.PartOf ?? entryPoint.ComponentId) == component.Id;
+}

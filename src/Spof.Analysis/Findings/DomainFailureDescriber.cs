@@ -1,0 +1,170 @@
+using Spof.Analysis.CutSets;
+using Spof.Analysis.Graphs;
+using Spof.Analysis.Scenarios;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>
+/// Chooses the message, the fix and the evidence for the failure of a host (SPOF7003), a zone (SPOF7004) or a region (SPOF7005).
+/// </summary>
+internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceChain evidence)
+{
+    private readonly TargetIndex _index = analysis.Index;
+
+    /// <summary>The dependencies that may be required after startup, by the index of the dependent component.</summary>
+    private readonly ILookup<int, Dependency> _runtimeDependencies = analysis
+        .Index.Target.Dependencies.Where(d => d.Strength != Strength.Soft && d.Phase != Phase.Startup)
+        .ToLookup(d => analysis.Index.IndexOf(d.From));
+
+    /// <summary>Describes the failure of a domain that the inputs identify by name.</summary>
+    public SingleFailureDescription DescribeNamedDomain(FailureClass failureClass, string domainId, Impacts impacts)
+    {
+        var domain = _index.Target.Domains.FirstOrDefault(d => d.Id == domainId);
+        var name = domain?.Name ?? domainId[(domainId.LastIndexOf('/') + 1)..];
+
+        // A witness starts at the component in the domain whose failure takes down the entry point.
+        string[] causeIds = [.. impacts.Told.Select(impact => impact.Cut.Witness[0]).Distinct()];
+        var causeNames = causeIds.Select(id => $"'{evidence.ComponentOf(id)!.Name}'").ToArray();
+        var subject = causeNames is [var first, var second] ? $"{first} and {second}" : Phrases.List(causeNames, most: 1);
+        var verb = causeNames.Length == 1 ? "depends" : "depend";
+        return new SingleFailureDescription
+        {
+            RuleId = GetRuleId(failureClass),
+            Class = failureClass,
+            NodeId = domainId,
+            NodeName = name,
+            Impacts = impacts,
+            Fix = ChooseFix(failureClass, causeIds),
+            Message = $"{subject} {verb} on {FormatFailureClass(failureClass)} '{name}'.",
+            GetFailedFunctions = LostNodes.FromNodes(_index, [new LostNode(domainId)]).DownIn,
+            GetPlacementEvidence = impact => GetPlacementEvidence(impact.Cut.Witness[0], failureClass),
+            EvidenceOverride = CollectDomainEvidence(domainId, causeIds, impacts.Stopped),
+        };
+    }
+
+    /// <summary>
+    /// Describes the failure of an unnamed domain that holds, or may hold, too many instances of one component.
+    /// </summary>
+    /// <param name="failureClasses">The kinds of domain to mention, smallest first. The first one determines the rule.</param>
+    /// <param name="componentId">The id of the component, which also identifies the finding.</param>
+    /// <param name="impacts">The impacts of the failure of the smallest domain.</param>
+    public SingleFailureDescription DescribeUnnamedDomain(
+        ImmutableArray<FailureClass> failureClasses,
+        string componentId,
+        Impacts impacts
+    )
+    {
+        var component = evidence.ComponentOf(componentId)!;
+        var componentIndex = _index.IndexOf(componentId);
+        var smallest = failureClasses[0];
+        var isCertain = impacts.Verdict == Verdict.Certain;
+        var placement = component.Placements.First(p => p.Kind == EventTable.KindOf(smallest) && p.Shares.IsEmpty);
+        var word = string.Join(" or ", failureClasses.Select(FormatFailureClass));
+        var message = (isCertain, component.Cloud) switch
+        {
+            (true, { IsManaged: true }) => $"'{component.Name}' runs in one {word}.",
+            (true, _) => $"One {word} holds {placement.Together.Min} of {component.Instances} instances of '{component.Name}'.",
+            (false, not null) => $"It is unknown whether '{component.Name}' is spread over zones.",
+            _ => $"No rule keeps the instances of '{component.Name}' from sharing a {word}.",
+        };
+        var isBoundToHost =
+            isCertain && smallest == FailureClass.Host && component.Relocation is Relocation.WithVolume or Relocation.None;
+        return new SingleFailureDescription
+        {
+            RuleId = GetRuleId(smallest),
+            Class = smallest,
+            NodeId = componentId,
+            NodeName = component.Name,
+            Impacts = impacts,
+            Fix = isBoundToHost ? Fixes.VolumeOfOneHost : ChooseFix(smallest, componentId),
+            Message = message,
+            GetFailedFunctions = GetFailedFunctions,
+            GetPlacementEvidence = _ => placement.Evidence,
+            Properties = SingleFailureDescription.CreateComponentProperties(component),
+        };
+
+        IEnumerable<int> GetFailedFunctions(FunctionGraph graph) =>
+            impacts.Modes is [Mode.Write] ? [graph.PrimaryOf[componentIndex]] : [componentIndex, graph.PrimaryOf[componentIndex]];
+    }
+
+    /// <summary>Returns the cloud-specific zone fixes if every component has one, and the general fix otherwise.</summary>
+    private Remedy ChooseFix(FailureClass failureClass, params string[] componentIds)
+    {
+        var zoneFixes = componentIds.Select(id => evidence.ComponentOf(id)!.Cloud?.ZoneFix).Distinct().ToList();
+        return failureClass == FailureClass.Zone && !zoneFixes.Contains(null)
+            ? new(string.Join(' ', zoneFixes))
+            : Fixes.GetDomainFix(failureClass, _index.Target.RunsAs);
+    }
+
+    /// <summary>Returns the evidence of the component's widest named placement that is no wider than the failed domain.</summary>
+    private ImmutableArray<Evidence> GetPlacementEvidence(string componentId, FailureClass failureClass)
+    {
+        var kind = EventTable.KindOf(failureClass);
+        var placements = evidence.ComponentOf(componentId)!.Placements.Where(p => !p.Shares.IsEmpty && p.Kind <= kind);
+        return placements.MaxBy(p => p.Kind)?.Evidence ?? [];
+    }
+
+    /// <summary>
+    /// Returns the evidence that places components in the failed domain. The components that cause the outage come first,
+    /// followed by the other components that fail with the domain and that the entry points depend on.
+    /// </summary>
+    private ImmutableArray<Evidence> CollectDomainEvidence(string domainId, string[] causeIds, IEnumerable<int> entryPoints)
+    {
+        var failedIds = FindComponentsFailingWith(domainId);
+        var otherIds = FindRequiredComponents(entryPoints)
+            .Select(c => c.Id)
+            .Where(failedIds.Contains)
+            .Order(StringComparer.Ordinal);
+        var placementsInDomain = causeIds
+            .Concat(otherIds)
+            .Distinct()
+            .SelectMany(id => evidence.ComponentOf(id)!.Placements)
+            .Where(placement => placement.Shares.Any(share => share.DomainId == domainId));
+        return [.. placementsInDomain.SelectMany(placement => placement.Evidence).Distinct()];
+    }
+
+    /// <summary>Returns the ids of the components that fail directly with the domain, even in the best case.</summary>
+    private HashSet<string> FindComponentsFailingWith(string domainId)
+    {
+        var graph = analysis.Solutions[Mode.Write].Favourable.Graph;
+        return LostNodes
+            .FromNodes(_index, [new LostNode(domainId)])
+            .DownIn(graph)
+            .Select(function => _index.Components[graph.ComponentOf[function]].Id)
+            .ToHashSet(StringComparer.Ordinal);
+    }
+
+    /// <summary>Returns the components of the entry points and their transitive run-time dependencies.</summary>
+    private IEnumerable<Component> FindRequiredComponents(IEnumerable<int> entryPoints)
+    {
+        var required = new HashSet<int>();
+        var pending = new Stack<int>(entryPoints.Select(e => _index.IndexOf(_index.Target.EntryPoints[e].ComponentId)));
+        while (pending.TryPop(out var component))
+        {
+            if (component < 0 || !required.Add(component))
+            {
+                continue;
+            }
+
+            foreach (var dependency in _runtimeDependencies[component])
+            {
+                foreach (var target in dependency.Targets)
+                {
+                    pending.Push(_index.IndexOf(target));
+                }
+            }
+        }
+
+        return required.Select(component => _index.Components[component]);
+    }
+
+    private static string GetRuleId(FailureClass failureClass) =>
+        failureClass switch
+        {
+            FailureClass.Host => "SPOF7003",
+            FailureClass.Zone => "SPOF7004",
+            _ => "SPOF7005",
+        };
+
+    private static string FormatFailureClass(FailureClass failureClass) => failureClass.ToString().ToLowerInvariant();
+}

@@ -1,0 +1,55 @@
+using Spof.Analysis.Graphs;
+
+namespace Spof.Analysis.Findings;
+
+/// <summary>Holds the values of a single-failure finding that depend on whether a component or a failure domain fails.</summary>
+internal sealed record SingleFailureDescription
+{
+    public required string RuleId { get; init; }
+
+    public required FailureClass Class { get; init; }
+
+    public required string NodeId { get; init; }
+
+    public required string NodeName { get; init; }
+
+    public required Impacts Impacts { get; init; }
+
+    /// <summary>The description of the problem, without its consequence or fix.</summary>
+    public required string Message { get; init; }
+
+    public required Remedy Fix { get; init; }
+
+    /// <summary>Returns the functions of a graph that fail directly, before the failure propagates.</summary>
+    public required Func<FunctionGraph, IEnumerable<int>> GetFailedFunctions { get; init; }
+
+    /// <summary>Returns the evidence that places the failed component of an impact in the failed domain.</summary>
+    public Func<Impact, ImmutableArray<Evidence>> GetPlacementEvidence { get; init; } = _ => [];
+
+    /// <summary>The reason to report the finding as a note at most; null if there is none.</summary>
+    public string? DowngradeReason { get; init; }
+
+    /// <summary>The evidence of the finding; null to use the evidence along the witness of the most severe impact.</summary>
+    public ImmutableArray<Evidence>? EvidenceOverride { get; init; }
+
+    public ImmutableSortedDictionary<string, string> Properties { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
+
+    /// <summary>Creates the finding properties that describe a component.</summary>
+    public static ImmutableSortedDictionary<string, string> CreateComponentProperties(Component component)
+    {
+        var properties = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
+        properties.Add("componentKind", component.Kind.ToString());
+        properties.Add("instances", component.Instances.ToString());
+        if (component.Technology is { } technology)
+        {
+            properties.Add("technology", technology);
+        }
+
+        if (component.Failover.Seconds is { } seconds)
+        {
+            properties.Add("recoverySeconds", seconds.ToString(System.Globalization.CultureInfo.InvariantCulture));
+        }
+
+        return properties.ToImmutable();
+    }
+}
